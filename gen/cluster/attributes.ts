@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'f28a99c5db2c03513aab2f5724a52d4891064a66fb7b3ce4f9f6d515a9d3326f',
+  hash: 'a9f9753492aca7b7d98c2cf384392c7513a6227364fa403db11c2a9200487230',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

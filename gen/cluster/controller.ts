@@ -257,6 +257,7 @@ import {
   isUnblocked,
   promotingAfterProbes,
   readySteps,
+  revealsPromotionScore,
   runScheduler,
   stopsSurplusInstance,
   unabortable,
@@ -777,13 +778,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:185 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(175, probes)
+  state.inherited = x.wrote(177, probes)
 }
 
 /** spec/cluster/controller.mu:186 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(176, alter(state.replica, { cluster }))
+  state.replica = x.wrote(178, alter(state.replica, { cluster }))
 }
 
 /**
@@ -793,15 +794,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(177, emptySet<NodeId>())
+  state.members = x.wrote(179, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:25 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(178, installed)
-  state.members = x.wrote(179, all)
+  state.ring = x.wrote(180, installed)
+  state.members = x.wrote(181, all)
 }
 
 /**
@@ -812,11 +813,11 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    180,
+    182,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(x, cluster, changed)
-  if (x.asked(181, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(183, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -829,9 +830,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:96 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(182, now !== state.quorate)) return x.refuse(182) // the value is unchanged
-  state.quorate = x.wrote(183, now)
-  if (x.asked(184, has(keysOf(state.reports), self))) {
+  if (!x.asked(184, now !== state.quorate)) return x.refuse(184) // the value is unchanged
+  state.quorate = x.wrote(185, now)
+  if (x.asked(186, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -841,9 +842,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    185,
+    187,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(185)
+  )) return x.refuse(187)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -856,12 +857,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(186, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(187, put(state.reports, from2, report))
-        if (x.asked(188, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(188, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(189, put(state.reports, from2, report))
+        if (x.asked(190, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(189, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(191, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -869,16 +870,16 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs2, resources } = msg
-      if (x.asked(190, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(191, union(state.doubts, resources))
+      if (x.asked(192, same(theirs2, state.ring))) {
+        state.doubts = x.wrote(193, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(192, has(keysOf(state.reports), from2))) {
+      if (x.asked(194, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          193,
+          195,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '199:53'), { quorate: now })),
         )
         break matched
@@ -886,9 +887,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(194, has(keysOf(state.reports), from2))) {
+      if (x.asked(196, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          195,
+          197,
           put(
             state.reports,
             from2,
@@ -902,9 +903,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(196, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(198, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          197,
+          199,
           put(
             state.reports,
             from2,
@@ -921,23 +922,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(198, from2 === self)) {
-          state.fenced = x.wrote(199, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(200, from2 === self)) {
+          state.fenced = x.wrote(201, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs3, node: node2 } = msg
-      if (x.asked(200, same(theirs3, state.ring))) {
+      if (x.asked(202, same(theirs3, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs4, fencer } = msg
-      if (x.asked(201, same(theirs4, state.ring))) {
-        if (x.asked(202, fencer === self)) {
+      if (x.asked(203, same(theirs4, state.ring))) {
+        if (x.asked(204, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -945,7 +946,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(203, has(keysOf(state.reports), from2))) {
+      if (x.asked(205, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -976,14 +977,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(204, done2)) {
+      if (x.asked(206, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(205, done3)) {
+      if (x.asked(207, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -995,9 +996,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(206, has(keysOf(state.reports), from2))) {
+      if (x.asked(208, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          207,
+          209,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '227:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1006,15 +1007,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(208, same(theirs, state.ring))) {
+      if (x.asked(210, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(209, same(theirs2, state.ring))) {
-        if (x.asked(210, fencer === self)) {
+      if (x.asked(211, same(theirs2, state.ring))) {
+        if (x.asked(212, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1022,18 +1023,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(211, has(keysOf(state.reports), from2))) {
+      if (x.asked(213, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(212, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(214, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        213,
+        215,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1041,8 +1042,8 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(214, false)
-      state.fresh = x.wrote(215, false)
+      state.waits = x.wrote(216, false)
+      state.fresh = x.wrote(217, false)
       break matched
     }
     {
@@ -1061,12 +1062,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    216,
+    218,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(216)
-  state.own = x.wrote(217, afterResult(x, state.own, job, ending))
+  )) return x.refuse(218)
+  state.own = x.wrote(219, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1076,32 +1077,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(218, done2 && action !== 'on')) {
-    state.fenced = x.wrote(219, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(220, done2 && action !== 'on')) {
+    state.fenced = x.wrote(221, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(220, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(222, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(221, has(state.rebooting, node) && has(state.members, node))) return x.refuse(221)
+  if (!x.asked(223, has(state.rebooting, node) && has(state.members, node))) return x.refuse(223)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(222, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(224, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(223, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(225, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1111,7 +1112,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(224, size(state.members) !== 0 && self === min(state.members, '263:36'))) return x.refuse(224)
+  if (!x.asked(226, size(state.members) !== 0 && self === min(state.members, '263:36'))) return x.refuse(226)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1135,7 +1136,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(225, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(227, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1146,14 +1147,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(226, !has(online(x), node2))) {
+      if (x.asked(228, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(227, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(229, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1173,7 +1174,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(228, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(230, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1181,16 +1182,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:76 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(229, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(231, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    230,
+    232,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(231, state.phase === 'Acting')) {
+  if (x.asked(233, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1198,18 +1199,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:82 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(232, !same(written, state.attributes))) return x.refuse(232) // nothing has changed
+  if (!x.asked(234, !same(written, state.attributes))) return x.refuse(234) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(233, written)
+  state.attributes = x.wrote(235, written)
   // the first transition on this ring will use them
-  if (!x.asked(234, state.phase === 'Acting')) return x.refuse(234)
+  if (!x.asked(236, state.phase === 'Acting')) return x.refuse(236)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(235, completing)
+  state.restarting = x.wrote(237, completing)
   afterEvent(x)
 }
 
@@ -1219,7 +1220,7 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
   const before2 = state.replica.cluster.cib
   configureOfController(x, cluster, changed)
   // the configuration changes only while the controller acts
-  if (!x.asked(236, state.phase === 'Acting')) return x.refuse(236)
+  if (!x.asked(238, state.phase === 'Acting')) return x.refuse(238)
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
@@ -1227,7 +1228,7 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        237,
+        239,
         put(
           state.reports,
           n,
@@ -1260,7 +1261,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    238,
+    240,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1281,9 +1282,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(239, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(241, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(240, true)
+  state.held = x.wrote(242, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1294,10 +1295,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(241, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(241)
+  if (!x.asked(243, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(243)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    242,
+    244,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1313,7 +1314,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      243,
+      245,
       hostOf(
         valueAt(
           state.steps,
@@ -1326,7 +1327,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(244, true)
+  state.held = x.wrote(246, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1337,11 +1338,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    245,
+    247,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    246,
+    248,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1365,19 +1366,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(247, state.held || !same(without2, state.unheard))) return x.refuse(247)
-  if (x.asked(248, !same(without2, state.unheard))) {
+  if (!x.asked(249, state.held || !same(without2, state.unheard))) return x.refuse(249)
+  if (x.asked(250, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(249, false)
-  state.unheard = x.wrote(250, without2)
+  state.held = x.wrote(251, false)
+  state.unheard = x.wrote(252, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(251, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(251) // the request is not a shutdown
+  if (!x.asked(253, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(253) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1390,7 +1391,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(252, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(254, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1403,7 +1404,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(253, id === shutdownBarrierId)) return x.refuse(253) // the answer is for the runtime
+  if (!x.asked(255, id === shutdownBarrierId)) return x.refuse(255) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -2327,85 +2328,88 @@ function computeTransition(x: ControllerWork): void {
   if (x.asked(137, stopsSurplusInstance(transition))) {
     state.partial = x.wrote(138, true)
   }
+  if (x.asked(139, state.steps.values.some(s5 => revealsPromotionScore(s5.deed, cib)))) {
+    state.partial = x.wrote(140, true)
+  }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(139, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(140, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(141, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(142, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(141, barredOn(transition.work, h2))
+    state.barred = x.wrote(143, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:257)
+ * (spec/cluster/controller/transition.mu:258)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:259:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:260:45').action
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(142, has(state.remotes, h))) {
+  if (x.asked(144, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(143, route !== null)) {
-    state.doubted = x.wrote(144, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(145, route !== null)) {
+    state.doubted = x.wrote(146, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(145, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(147, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        146,
+        148,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:268:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:269:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(147, h === place(x))) return // another node runs it
-  state.own = x.wrote(148, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(149, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(149, h === place(x))) return // another node runs it
+  state.own = x.wrote(150, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(151, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:279)
+ * (spec/cluster/controller/transition.mu:280)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:280:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:281:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:282:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:283:59'))
         : false,
   )
-  if (x.asked(150, hostOf(step) === null || unreachable)) {
+  if (x.asked(152, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(151, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(153, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      152,
+      154,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:289:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:290:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(153, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(155, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2418,15 +2422,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(154, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(155, withoutMonitor(state.own, job2))
+      if (!x.asked(156, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(157, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(156, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(157, true)
+      if (x.asked(158, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(159, true)
       }
       clearFailCount(x, h3, name2)
       break matched
@@ -2435,17 +2439,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(158, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(159, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(160, true)
+      if (!x.asked(160, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(161, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(162, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(161, state.exposed)) {
-        if (x.asked(162, h5 === place(x))) {
+      if (x.asked(163, state.exposed)) {
+        if (x.asked(164, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2455,23 +2459,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        163,
+        165,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:321:52')),
-                'spec/cluster/controller/transition.mu:321:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:322:52')),
+                'spec/cluster/controller/transition.mu:322:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(164, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(165, true)
+      if (!x.asked(166, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(167, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2483,46 +2487,46 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:332 */
+/** spec/cluster/controller/transition.mu:333 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(166, host === place(x))) {
-    state.own = x.wrote(167, withFailuresCleared(state.own, name2))
+  if (x.asked(168, host === place(x))) {
+    state.own = x.wrote(169, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:337 */
+/** spec/cluster/controller/transition.mu:338 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(168, host === place(x))) {
-    state.own = x.wrote(169, withoutHistory(state.own, name2))
+  if (x.asked(170, host === place(x))) {
+    state.own = x.wrote(171, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:345)
+ * (spec/cluster/controller/transition.mu:346)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(170, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(171, true)
+  if (x.asked(172, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(173, true)
   }
   // no monitor is pending
-  if (!x.asked(172, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(174, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(173, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(175, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(174, true)
+          state.partial = x.wrote(176, true)
           break matched
         }
       }
@@ -2694,7 +2698,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:236)
+ * (spec/cluster/controller/transition.mu:237)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -2704,16 +2708,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:240 */
+/** spec/cluster/controller/transition.mu:241 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:242:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:243:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:245:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:246:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2721,7 +2725,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:251)
+ * (spec/cluster/controller/transition.mu:252)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -2888,121 +2892,123 @@ const sites: readonly Site[] = [
   /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 219, column: 44, text: 'partial := true', field: 'partial' },
   /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 220, column: 8, text: 'stopsSurplusInstance(transition)' },
   /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 43, text: 'partial := true', field: 'partial' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 12, text: 'remotes != {}' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 8, text: 'h in remotes' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'route != None' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 147 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 271, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 285, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 151 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 287, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 290, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 297, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 298, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 74, text: 'partial := true', field: 'partial' },
-  /* 158 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 309, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 312, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 312, column: 69, text: 'partial := true', field: 'partial' },
-  /* 161 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 316, column: 29, text: 'exposed' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 43, text: 'Some(h) == place()' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 164 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 323, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 9, text: 'released := true', field: 'released' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 335, column: 8, text: 'Some(host) == place()' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 335, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 340, column: 8, text: 'Some(host) == place()' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 348, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 348, column: 42, text: 'partial := true', field: 'partial' },
-  /* 172 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 173 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 351, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'partial := true', field: 'partial' },
-  /* 175 */ { kind: 'assign', file, line: 185, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 176 */ { kind: 'assign', file, line: 186, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 186 */ { kind: 'where', file, line: 193, column: 41, text: 'theirs == ring and from in members' },
-  /* 187 */ { kind: 'assign', file, line: 194, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 188 */ { kind: 'if', file, line: 195, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 189 */ { kind: 'if', file, line: 196, column: 12, text: 'members subset keys(reports)' },
-  /* 190 */ { kind: 'where', file, line: 198, column: 40, text: 'theirs == ring' },
-  /* 191 */ { kind: 'assign', file, line: 198, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 192 */ { kind: 'where', file, line: 199, column: 28, text: 'from in keys(reports)' },
-  /* 193 */ { kind: 'assign', file, line: 199, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 194 */ { kind: 'where', file, line: 200, column: 42, text: 'from in keys(reports)' },
-  /* 195 */ { kind: 'assign', file, line: 200, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 196 */ { kind: 'where', file, line: 205, column: 35, text: 'done and from in keys(reports)' },
-  /* 197 */ { kind: 'assign', file, line: 206, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 198 */ { kind: 'if', file, line: 207, column: 12, text: 'from == self' },
-  /* 199 */ { kind: 'assign', file, line: 207, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 200 */ { kind: 'where', file, line: 209, column: 42, text: 'theirs == ring' },
-  /* 201 */ { kind: 'where', file, line: 210, column: 42, text: 'theirs == ring' },
-  /* 202 */ { kind: 'if', file, line: 210, column: 63, text: 'fencer == self' },
-  /* 203 */ { kind: 'where', file, line: 213, column: 30, text: 'from in keys(reports)' },
-  /* 204 */ { kind: 'where', file, line: 223, column: 35, text: 'done' },
-  /* 205 */ { kind: 'where', file, line: 224, column: 34, text: 'done' },
-  /* 206 */ { kind: 'where', file, line: 226, column: 28, text: 'from in keys(reports)' },
-  /* 207 */ { kind: 'assign', file, line: 227, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 208 */ { kind: 'where', file, line: 230, column: 42, text: 'theirs == ring' },
-  /* 209 */ { kind: 'where', file, line: 231, column: 42, text: 'theirs == ring' },
-  /* 210 */ { kind: 'if', file, line: 231, column: 63, text: 'fencer == self' },
-  /* 211 */ { kind: 'where', file, line: 234, column: 30, text: 'from in keys(reports)' },
-  /* 212 */ { kind: 'if', file, line: 236, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 213 */ { kind: 'assign', file, line: 239, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 214 */ { kind: 'assign', file, line: 242, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 215 */ { kind: 'assign', file, line: 243, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 97, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 99, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'done and action != "on"' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 224 */ { kind: 'when', file, line: 263, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 225 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 226 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
-  /* 227 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 229 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 78, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'phase == Acting' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 86, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 99, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 243 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 251 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 8, text: 'exists _, s in steps: revealsPromotionScore(s.command, cib)' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 70, text: 'partial := true', field: 'partial' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 12, text: 'remotes != {}' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 8, text: 'h in remotes' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'route != None' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 272, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 274, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 286, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 288, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 290, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 291, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 298, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 74, text: 'partial := true', field: 'partial' },
+  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 69, text: 'partial := true', field: 'partial' },
+  /* 163 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 317, column: 29, text: 'exposed' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 43, text: 'Some(h) == place()' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 324, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 325, column: 9, text: 'released := true', field: 'released' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'Some(host) == place()' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 336, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 341, column: 8, text: 'Some(host) == place()' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 349, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 349, column: 42, text: 'partial := true', field: 'partial' },
+  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 350, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 175 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 352, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 354, column: 9, text: 'partial := true', field: 'partial' },
+  /* 177 */ { kind: 'assign', file, line: 185, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 178 */ { kind: 'assign', file, line: 186, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
+  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 188 */ { kind: 'where', file, line: 193, column: 41, text: 'theirs == ring and from in members' },
+  /* 189 */ { kind: 'assign', file, line: 194, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 190 */ { kind: 'if', file, line: 195, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 191 */ { kind: 'if', file, line: 196, column: 12, text: 'members subset keys(reports)' },
+  /* 192 */ { kind: 'where', file, line: 198, column: 40, text: 'theirs == ring' },
+  /* 193 */ { kind: 'assign', file, line: 198, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 194 */ { kind: 'where', file, line: 199, column: 28, text: 'from in keys(reports)' },
+  /* 195 */ { kind: 'assign', file, line: 199, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 196 */ { kind: 'where', file, line: 200, column: 42, text: 'from in keys(reports)' },
+  /* 197 */ { kind: 'assign', file, line: 200, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 198 */ { kind: 'where', file, line: 205, column: 35, text: 'done and from in keys(reports)' },
+  /* 199 */ { kind: 'assign', file, line: 206, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 200 */ { kind: 'if', file, line: 207, column: 12, text: 'from == self' },
+  /* 201 */ { kind: 'assign', file, line: 207, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 202 */ { kind: 'where', file, line: 209, column: 42, text: 'theirs == ring' },
+  /* 203 */ { kind: 'where', file, line: 210, column: 42, text: 'theirs == ring' },
+  /* 204 */ { kind: 'if', file, line: 210, column: 63, text: 'fencer == self' },
+  /* 205 */ { kind: 'where', file, line: 213, column: 30, text: 'from in keys(reports)' },
+  /* 206 */ { kind: 'where', file, line: 223, column: 35, text: 'done' },
+  /* 207 */ { kind: 'where', file, line: 224, column: 34, text: 'done' },
+  /* 208 */ { kind: 'where', file, line: 226, column: 28, text: 'from in keys(reports)' },
+  /* 209 */ { kind: 'assign', file, line: 227, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 210 */ { kind: 'where', file, line: 230, column: 42, text: 'theirs == ring' },
+  /* 211 */ { kind: 'where', file, line: 231, column: 42, text: 'theirs == ring' },
+  /* 212 */ { kind: 'if', file, line: 231, column: 63, text: 'fencer == self' },
+  /* 213 */ { kind: 'where', file, line: 234, column: 30, text: 'from in keys(reports)' },
+  /* 214 */ { kind: 'if', file, line: 236, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 215 */ { kind: 'assign', file, line: 239, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 216 */ { kind: 'assign', file, line: 242, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 217 */ { kind: 'assign', file, line: 243, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 97, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 99, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'done and action != "on"' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 226 */ { kind: 'when', file, line: 263, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 227 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 228 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
+  /* 229 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 78, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'phase == Acting' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 86, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 99, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 243 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 255 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3141,7 +3147,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'd2180cea3be5ebd8e91e502e14f39d3ff7cbc79df995c547d5cd10957e20216f',
+  hash: 'b8773b79f52a3ea8b03dea77058eeedeeb79e5e1f4a6e36d0e7194b1316b7b38',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -812,7 +812,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '0a78bf5047fe28b6c6dfc978fde40a88eb8d28a13db74cd2aac402e1e4c6c5c8',
+  hash: '1aee52d5a813ad591129aeb2b7150ae94cce54b7d2f1198f75cec081fdf07465',
   config: settings.fields,
   phases: [],
   state: rules.state,

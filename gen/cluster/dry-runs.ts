@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '57a867bf5726ad8c51762831d75397776dbc6a736a33f985110f1e4f1cb506a7',
+  hash: 'b45a12d432b780add4211f19c13f80f929d9ea7d0a2b9957b77a64411170a599',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '2f8f545881d5b1b4761660f56cd912d05616276d9c56998ee056daddd4c17f87',
+  hash: '48f51e654362f69bbcf36797f74f096359a3459bdd92fb205cbeac690813f6c2',
   config: settings.fields,
   phases: [],
   state: rules.state,

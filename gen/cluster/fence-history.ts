@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'f69b029f01e2da11c92c01f251ff5885cb6ea68c11f0dcb31c7c94c893e28e1b',
+  hash: '7897dcb5f278327f19ad96de38c3976300510ba570c1651859c8ef37d08cd0be',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'ef3d015c663594798c56bb52ebf4f0ca9767ad047160c32465f0b40f9f285a40',
+  hash: '64cd5da2868c87483bee0447c8bd104841d6c44af6b0bc3eebe0baaf2c646395',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '2f507e7b8260b7018e378f56643cde544bea89c2587dd4a7b342b78c98460229',
+  hash: '9dc946b2c8bd7f6867ab4d29908b75844a522e95b5c350833fee88f899e71983',
   config: settings.fields,
   phases: [],
   state: rules.state,

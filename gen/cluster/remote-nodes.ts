@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '71777f23bf8076d22c2deca107ecb23f07ec4b45dfb079a8339d9218ff7540ac',
+  hash: 'ff01b2ac4a1d740a7bee7029a53f397ee0b6a8cc97f61bc02ee1e5429cddda0c',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'c298ff4a21223fafdb6a0f05c94f278cf824d5ef04b1af3e6d64413b02a10fa8',
+  hash: 'e50dc09b5895c82eef5ce46e67df74ffc221dfc2338a51b756268ab45f107607',
   config: settings.fields,
   phases: [],
   state: rules.state,

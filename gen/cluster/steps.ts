@@ -610,3 +610,16 @@ export function stopsSurplusInstance(transition: Transition): boolean {
       )
   )
 }
+
+/**
+ * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
+ * probed there, so a graph with that probe may start an instance that only a further transition promotes.
+ * (spec/cluster/steps.mu:321)
+ */
+export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
+  if (command.kind === 'Runs') {
+    const { host: h, job } = command
+    return isProbe(job) && itemAt(cib.nodes, h, '322:60').promotions.items.some(score => score.name === job.name)
+  }
+  return false
+}

@@ -41,7 +41,15 @@ import {
   withoutMonitor,
 } from '../cluster/outcomes.ts'
 import { asFenced, asOnline, withNodeHistory } from '../cluster/peers.ts'
-import { type Deed, DeedShape, type Step, StepShape, clearingsIn, stepsIn } from '../cluster/steps.ts'
+import {
+  type Deed,
+  DeedShape,
+  type Step,
+  StepShape,
+  clearingsIn,
+  revealsPromotionScore,
+  stepsIn,
+} from '../cluster/steps.ts'
 import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
 import { type Opposites, oppositesIn } from '../policy/constraints/unowned.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
@@ -256,18 +264,19 @@ export function causesTransition(before2: Cib, result: Round): boolean {
               n3 => nodeHistoryOf(n3).histories.items.some(h => h.changedSinceStart === 'Reloadable')
             ) ||
             among<string>(action.job.task, 'stop', 'demote') && size(oppositesIn(cib)) !== 0 ||
-            action.job.type === 'remote'
+            action.job.type === 'remote' ||
+            revealsPromotionScore(action, before2)
         : action.kind === 'Ends' ? false : true
     )
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:126) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:127) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:132) */
+/** Executes one action, and records its result. (spec/survival/reaction.mu:133) */
 export function applyAction(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
@@ -311,7 +320,7 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:165)
+ * (spec/survival/reaction.mu:166)
  */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
@@ -319,7 +328,7 @@ export function taskOf(job: Job): string {
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:168)
+ * (spec/survival/reaction.mu:169)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -349,30 +358,30 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:186) */
+/** A node's operation history. (spec/survival/reaction.mu:187) */
 export function historyAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '186:74'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '187:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:189) */
+/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:190) */
 export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:193)
+ * (spec/survival/reaction.mu:194)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '194:14')
+  const node = itemAt(cluster2.cib.nodes, h, '195:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '195:3',
+        '196:3',
       ),
     }),
   })
@@ -381,7 +390,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:201)
+ * anonymous clones too. (spec/survival/reaction.mu:202)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -395,29 +404,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:211)
+ * (spec/survival/reaction.mu:212)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '213:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '214:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '215:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '216:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '219:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '220:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:223 */
+/** spec/survival/reaction.mu:224 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -426,11 +435,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '225:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '226:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '224:3',
+        '225:3',
       ),
     }),
   })
@@ -439,7 +448,7 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:232)
+ * (spec/survival/reaction.mu:233)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
@@ -469,7 +478,7 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
 
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:249)
+ * (spec/survival/reaction.mu:250)
  */
 export function keepingReload(own: Own, job: Job): Own {
   const history = historyOf(own, job)
@@ -479,11 +488,11 @@ export function keepingReload(own: Own, job: Job): Own {
   return withHistory(own, job, alter(history, { changedSinceStart: 'Reloadable' }))
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:258) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:259) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '260:16')
+    const node = itemAt(cluster2.cib.nodes, h, '261:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -491,7 +500,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '262:7',
+            '263:7',
           ),
         }),
       })
@@ -502,7 +511,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:268)
+ * (spec/survival/reaction.mu:269)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -511,14 +520,14 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '269:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '270:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '271:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '272:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0 || p.permanent
             ),
           ),
         }),
-        '269:3',
+        '270:3',
       ),
     }),
   })
@@ -528,7 +537,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:280)
+ * (spec/survival/reaction.mu:281)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -539,13 +548,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '283:14',
+      '284:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '285:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '286:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '286:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '287:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -553,13 +562,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '287:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '288:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '288:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '289:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score, permanent: false }),
               ),
             }),
-            '287:7',
+            '288:7',
           ),
         }),
       })
@@ -571,7 +580,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:297)
+ * (spec/survival/reaction.mu:298)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
@@ -587,11 +596,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '304:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '305:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:308 */
+/** spec/survival/reaction.mu:309 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

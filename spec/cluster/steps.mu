@@ -315,3 +315,10 @@ fn stopsSurplusInstance(transition: Transition): bool {
           None => false
         }
 }
+
+/// Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
+/// probed there, so a graph with that probe may start an instance that only a further transition promotes.
+fn revealsPromotionScore(command: StepCommand, cib: Cib): bool = match command {
+  RunOperation(h, job) => isProbe(job) and exists score in cib.nodes[h].promotions: score.name == job.name
+  _ => false
+}

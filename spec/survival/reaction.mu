@@ -4,7 +4,7 @@
 use cluster/outcomes: historyOf, isActionEntry, withHistory, AgentResult, Job, NodeHistory, withAgentResult,
   withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
-use cluster/steps: StepCommand, Step, clearingsIn, stepsIn
+use cluster/steps: StepCommand, Step, clearingsIn, revealsPromotionScore, stepsIn
 use policy/cib: Cib, Promotion
 use policy/constraints/unowned: oppositesIn
 use policy/scheduler: Transition, schedule
@@ -117,6 +117,7 @@ fn causesTransition(before: Cib, result: TransitionResult): bool {
             )
               or job.task in { "stop", "demote" } and oppositesIn(cib) != []
               or job.type == "remote"
+              or revealsPromotionScore(action, before)
           CancelOperation(_, _) => false
           _ => true
         }

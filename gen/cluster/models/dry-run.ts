@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'b4d367894bbed6d5e50b7a31b8ad292d297763fc1adb9dbd182e716bcac7829b',
+  hash: '606ed48a1901b09ae5e3d36cb750af33f99df2d062447440b5c321653cf6793f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'c054c51085882c58f639ce9c7c63b1d5c6d1144a54a2a1b2f61670f019fd0ff9',
+  hash: 'a807ea38b325ae99bb67c8c82fa43beac23bda6bd20d2d6bf66661bd70c571c1',
   config: settings.fields,
   phases: [],
   state: rules.state,

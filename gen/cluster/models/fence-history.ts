@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '3ebd5305cfe0b28dbc65ec275a1ba48e2d6ee6b17d7cc1b5a1b2fed6fe414012',
+  hash: 'cd2c40c5da6e4233f3bdb4dfdd43ec7ab81bf8c10e7b774e336973bb9c149cbe',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'd9c15f3afbd051df589c52fc883422b6f3326ae8c72fa8c29496291bbd14acf4',
+  hash: '86efde06e28943a858166275e0b80c82006355ca052530a34552436e6e132168',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '16180cbd25df521b6e92dd7b278f6470cec314cc9f46d4abb25d3ed79f6adc9a',
+  hash: '50fc65f0f9b060d0c6f0417b37c318ca1b8950d5051c57ae3145adc34259f3eb',
   config: settings.fields,
   phases: [],
   state: rules.state,

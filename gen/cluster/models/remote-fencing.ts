@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '94ad9e7e5c73d955cc331185db9c86b5a40acb82cc68aff7dab78b4258866a89',
+  hash: '43d0ba0fd2d33dfcfa18fe1ec5fbb73373354f01ac7721d391336015dfd86d52',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'f77faec3c37bf178e2488f64436592d548d1addd6cb168b6bfbea35e1065ce59',
+  hash: '968d46157a1624851f6ee4aab337964c3692ebcef790435737355a760e49e009',
   config: settings.fields,
   phases: [],
   state: rules.state,

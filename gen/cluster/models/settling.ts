@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '2531b0dd0469db262c6465eb9d375452db84281eb31e0f29965e779150fbbb9e',
+  hash: '54de1a864183ebdcd3f8dc95a64ec9ba079da16659fa98cd569542279a91fab4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '9cdbb2f234b18680cc1268bf5d5573cb44015c15e3e67bae875d4ec3198683c6',
+  hash: '540fa0ec59de310047deb9708fc0a28a4e2289a8a89d73e122afc0cf3d26070d',
   config: settings.fields,
   phases: [],
   state: rules.state,

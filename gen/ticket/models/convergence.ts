@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '48d232d901b0762ace8fbc1c558b10bd1c25c56c324b82d8b7f62339b9a24d65',
+  hash: '6f411a9632e48f7e51644f2b117fbdbe990774225911a299f372725857815696',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'bfd86aa0ab3bff7dad84b5484a8591365742388285269f9a55943f1ed04c89b4',
+  hash: '77ce4a8b88ab9f19e8e78fa5127c6bf17210f697040ca3c9139f71fa7423178a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -19,7 +19,7 @@ use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/roster: rosterOf
 use cluster/steps: canonicalSteps, clearingsIn, promotingAfterProbes, fencingIn, hostOf, isUnblocked, readySteps,
-  stopsSurplusInstance, unabortable, withoutDoubtfulStarts
+  revealsPromotionScore, stopsSurplusInstance, unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
   isVacated, underDeadman, withoutStartupFencing, withoutTicket
 use cluster/nodelist: RosterChanged
@@ -218,6 +218,7 @@ part of Controller {
     }
     if handsOver(transition.work, steps) { partial := true }
     if stopsSurplusInstance(transition) { partial := true }
+    if exists _, s in steps: revealsPromotionScore(s.command, cib) { partial := true }
     match place() {
       None => {
         barred := { r.name for r in cib.resources }

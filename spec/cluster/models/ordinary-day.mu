@@ -12,7 +12,7 @@ use cluster/messages: Announce, CancelRecurring, Cluster, Execute, Planned, Reco
 use cluster/outcomes: failed
 use cluster/properties: ActiveOnce, Activated, Deactivated
 use cluster/replication: Replicator
-use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
+use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill, Unplug
 use cluster/models/cibs: monitored, monitoredByRole, preferringB, promotable, sized, unmanaged, unpromoted, withAddress,
   withOneInstance
 use cluster/models/combined-faults: ClusterGuarantees
@@ -199,6 +199,25 @@ model FewerInstances of ClusterGuarantees {
   always hasPrimary: (forall n in members: n.idle) and not 1.active implies 2.Trials.promoted
   sometimes shrinks: 1.idle and not 1.active
   expect holds, distinct 73
+}
+
+/// One node is in standby, and the other reboots. Its instance is promoted although its score counts only after its probe.
+model PromotedAfterProbe of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: withOneInstance(promotable(sized(2), false)) }
+  }
+  world {
+    gone after DaemonExited
+    restarts
+    operator Command(wish in { Standby }) at { 1 } <= 1
+    operator Unplug(node in { 2 }) at room <= 1
+  }
+  within rings: 3.highest <= 4
+  always hasPrimary:
+    (forall n in members: n.up and n.idle) and 2.Trials.active implies 1.Trials.promoted or 2.Trials.promoted
+  sometimes returns: 2.up and 2.Trials.promoted and 2.Trials.boot == 1
+  expect holds, distinct 6_630
 }
 
 /// A daemon is restarted, and rejoins while the device is still fencing its node.

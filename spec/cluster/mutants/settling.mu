@@ -1,6 +1,7 @@
 /// Faults that keep the controller from coming to rest, or let it act before it knows a resource's state.
 
 use cluster/controller: Controller
+use cluster/models/ordinary-day: PromotedAfterProbe
 use cluster/models/settling: NewAgentProbed, RefreshedAfterRestartByHand, RestartKeepsAttribute, RevokeBesideRestart
 
 /// A revocation waits for a graph without any stop, and each further transition restarts a healthy resource.
@@ -27,4 +28,10 @@ mutant RefreshKeepsOldParameters of Controller on RefreshedAfterRestartByHand {
   change `beginOperation(h, job, None)` to `beginOperation(h,
     if isProbe(job) then job with { expected: 7 } else job, None)`
   caught by undisturbed
+}
+
+/// No transition follows the probe that makes a promotion score count.
+mutant RestsBeforePromotion of Controller on PromotedAfterProbe {
+  change `revealsPromotionScore(s.command, cib)` to `false`
+  caught by hasPrimary
 }

@@ -38,6 +38,7 @@ test.each<[string, string, string, RegExp]>([
   [disk(30), pair, header(40), /error stonith-timeout \(30 s\).*msgwait \(40 s\)/],
   [disk(45), pair, header(40), /warning stonith-timeout/],
   [disk(60), pair, header(30), /warning msgwait/],
+  [disk(60), pair, header(6).replace(': 20', ': 3'), /msgwait \(6 s\) is less than 5 s more/],
   [disk(30), pair, header(30), /at least 48 s, for a msgwait of 40 s/],
   [disk(60), pair, 'SBD_PACEMAKER=yes', /error .*SBD_DEVICE is not set/],
   [power, '', '', /error Two nodes without two_node/],

@@ -41,10 +41,14 @@ function watchdogOf({ settings, file }: SbdFile): Given<number> {
   return { file, line: given?.line ?? 1, value: Number.parseInt(given?.value ?? '', 10) || defaults.watchdog }
 }
 
+/** Twice the watchdog timeout, as sbd advises. A node that has lost its disk feeds its watchdog for 4 s more (spec/cluster/models/sbd.mu). */
+const leastMsgwait = (watchdog: number): number => Math.max(2 * watchdog, watchdog + 5)
+
 function shortMsgwait({ watchdog, msgwait }: SbdHeader): Mismatch[] {
-  if (msgwait.value >= 2 * watchdog.value) return []
-  const meaning = `msgwait (${msgwait.value} s) is less than twice the watchdog timeout (${watchdog.value} s): a node may count as fenced before it has reset.`
-  const remedy = `with the cluster stopped, create the header again with msgwait ${2 * watchdog.value} (sbd -4)`
+  const least = leastMsgwait(watchdog.value)
+  if (msgwait.value >= least) return []
+  const meaning = `msgwait (${msgwait.value} s) is less than ${least === 2 * watchdog.value ? 'twice' : '5 s more than'} the watchdog timeout (${watchdog.value} s): a node may count as fenced before it has reset.`
+  const remedy = `with the cluster stopped, create the header again with msgwait ${least} (sbd -4)`
   return [
     mismatch(
       msgwait.value <= watchdog.value ? 'error' : 'warning',
@@ -74,8 +78,8 @@ function slowQuorumDevice(watchdog: Given<number>, { conf, sbd }: Cluster): Mism
 function shortFencing({ watchdog, msgwait }: SbdHeader, cib: ClusterCib): Mismatch[] {
   const least = Math.ceil((msgwait.value * 6) / 5)
   // The remedy must still fit once that of `shortMsgwait` is applied.
-  const advised = Math.max(least, Math.ceil((2 * watchdog.value * 6) / 5))
-  const after = advised > least ? `, for a msgwait of ${2 * watchdog.value} s` : ''
+  const advised = Math.max(least, Math.ceil((leastMsgwait(watchdog.value) * 6) / 5))
+  const after = advised > least ? `, for a msgwait of ${leastMsgwait(watchdog.value)} s` : ''
   return diskFencers(cib).flatMap(({ id, parameters }) => {
     const name = `pcmk_${cib.subject.options.get('stonith-action')?.value === 'off' ? 'off' : 'reboot'}_timeout`
     const own = parameters.get(name)

@@ -107,6 +107,9 @@ describe('a model as a TLA+ module', () => {
         'Departs',
         'DiskFills',
         'DiskIsFull',
+        ...['Impatient', 'LinkCut', 'PowerLoss', 'Split', 'SplitDuringBan', 'WithoutWaitForAll'].map(
+          one => `Drbd${one}`,
+        ),
         'Drizzle',
       ],
       ...['FlowRules'],
@@ -132,6 +135,7 @@ describe('a model as a TLA+ module', () => {
         'Majority3GivenUp',
         'Majority3InTurn',
         'MemberRecorded',
+        'NewAgentProbed',
         ...['Edits', 'Off', 'Restarts', 'Rules'].map(one => `Nodelist${one}`),
         'OneCut',
         'OrderCrash',
@@ -144,6 +148,7 @@ describe('a model as a TLA+ module', () => {
         'PrimaryUntold',
         'Reboots',
         ...['Counts', 'Hole', 'Settles'].map(one => `Recovery${one}`),
+        'RefreshedAfterRestartByHand',
         ...[
           'DiesLeaving',
           'InFlight',
@@ -153,6 +158,7 @@ describe('a model as a TLA+ module', () => {
           'Orphaned',
           'Restarts',
           'Returns',
+          'ReturnsAfterOrder',
           'Rules',
           'Unrelated',
         ].map(one => `Remote${one}`),
@@ -160,6 +166,8 @@ describe('a model as a TLA+ module', () => {
         'ResourcesBeyond',
         'ResourcesMixed',
         'ResourcesRemote',
+        'RestartKeepsAttribute',
+        'RevokeBesideRestart',
         'RoomBoots',
         'RoomOfTwo',
         'Safe3Crash',
@@ -171,6 +179,7 @@ describe('a model as a TLA+ module', () => {
         .map(one => one.name)
         .filter(name => name.startsWith('Satellites'))
         .sort(),
+      ...['SbdInTime', 'SbdNotRunning', 'SbdShortMsgwait'],
       ...modelsIn(shipped)
         .map(one => one.name)
         .filter(name => name.startsWith('Sites'))

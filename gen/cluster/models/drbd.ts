@@ -1,0 +1,447 @@
+// Written by `npm run gen` from spec/cluster/models/drbd.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, emptySet, negate, size, subset } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import {
+  type Answer,
+  AnswerShape,
+  type Ask,
+  AskShape,
+  type Cluster,
+  ClusterShape,
+  type Order,
+  type Planned,
+  PlannedShape,
+  type Reconfigured,
+  ReconfiguredShape,
+  type Synchronized,
+  SynchronizedShape,
+} from '../../cluster/messages.ts'
+import { value } from '../../cluster/models/cibs.ts'
+import { isClean, isOnline } from '../../cluster/peers.ts'
+import { type Activated, ActivatedShape, type Deactivated, DeactivatedShape } from '../../cluster/properties.ts'
+import type { Constraint, Location } from '../../policy/cib.ts'
+import { infinity } from '../../policy/scores.ts'
+import { promoted } from '../../policy/state.ts'
+import type { Rule } from '../../policy/values.ts'
+import { type Regular, RegularShape } from '../../totem/types.ts'
+
+/**
+ * DRBD with `fencing resource-and-stonith` and its fence-peer handler, under the controller.
+ *
+ * A primary that loses its replication link suspends its writes, and calls the handler. The handler waits until the peer either answers
+ * as a member or has been fenced, and then bans the promoted role from the peer. Writes resume once the cluster has acknowledged that
+ * ban. A node that is promoted without a link calls the handler in the same way. The models check that no copy is promoted that lacks an
+ * acknowledged write (`current`). They assume:
+ *
+ * - The handler does not give up. The real one bans an unreachable peer after its timeout, without proof of fencing (`DrbdImpatient`).
+ * - The ring does not break in the moment between the peer's answer and the acknowledgement of the ban (`DrbdSplitDuringBan`).
+ * - A node of a pair does not become quorate alone after a boot, which `wait_for_all` ensures (`DrbdWithoutWaitForAll`).
+ */
+
+const file = 'spec/cluster/models/drbd.mu'
+const { itemAt, valueAt } = partialOps(file)
+
+/** This node notices that its replication link is gone. (spec/cluster/models/drbd.mu:31) */
+export type LinkLost = Rec & { readonly kind: 'LinkLost' }
+
+/** The primary has acknowledged a write that its peer does not have. (spec/cluster/models/drbd.mu:33) */
+export type WroteAlone = Rec & { readonly kind: 'WroteAlone' }
+
+export const LinkLostShape: RecordShape = { kind: 'record', name: 'LinkLost', tag: true, fields: [] }
+
+export const WroteAloneShape: RecordShape = { kind: 'record', name: 'WroteAlone', tag: true, fields: [] }
+
+const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
+const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
+const Places$ = maker<Constraint>('kind', '_1')
+const WroteAlone$ = maker<WroteAlone>('kind')
+const Barrier$ = maker<Order>('kind')
+const Ask$ = maker<Ask>('kind', 'id', 'order')
+const Configure$ = maker<Order>('kind', 'cluster', 'changed')
+
+/** The ids of the handler's requests, which no command of the `Console` has. */
+export const pingId: number = -1
+
+export const banId: number = -2
+
+/** The constraint that the handler adds: only this node may be promoted. (spec/cluster/models/drbd.mu:36) */
+export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
+  let given3: Cluster = given2
+  const rule = Attribute$({
+    kind: 'Attribute',
+    name: '#uname',
+    test: 'Unequal',
+    than: value(itemAt(given3.cib.nodes, host, '40:17').name, null, null),
+    as: 'Text',
+  })
+  const ban2 = Location$({
+    name: 'fence',
+    resource: 0,
+    role: promoted,
+    rule,
+    score: negate(infinity),
+    attribute: null,
+    discovery: 'always',
+  })
+  given3 = alter(given3, {
+    cib: alter(given3.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: ban2 })) }),
+  })
+  given3 = alter(given3, { source: itemAt(given3.cib.nodes, host, '53:19').name })
+  return given3
+}
+
+export type FencePeerHandlerPhase = 'Idle' | 'Pinging' | 'AwaitingFencing' | 'BanningMember' | 'BanningLostNode' | 'Done'
+
+export interface FencePeerHandlerConfig {
+  readonly impatient: boolean
+}
+
+export interface FencePeerHandlerState {
+  readonly phase: FencePeerHandlerPhase
+  readonly primary: boolean
+  readonly connected: boolean
+  /** The CIB, whether the peer is a member, and whether the latest transition showed it as fenced. */
+  readonly cluster: Cluster | null
+  readonly peerIsMember: boolean
+  readonly peerIsFenced: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type FencePeerHandlerGiven = Given<FencePeerHandlerConfig>
+type FencePeerHandlerReading = Reading<FencePeerHandlerConfig, FencePeerHandlerState>
+type FencePeerHandlerWork = Work<FencePeerHandlerConfig, FencePeerHandlerState>
+
+/** The state before `start`. */
+function freshOfFencePeerHandler(): FencePeerHandlerState {
+  return {
+    phase: 'Idle',
+    primary: false,
+    connected: true,
+    cluster: null,
+    peerIsMember: false,
+    peerIsFenced: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfFencePeerHandler(state: FencePeerHandlerState): Open<FencePeerHandlerState> {
+  return {
+    phase: state.phase,
+    primary: state.primary,
+    connected: state.connected,
+    cluster: state.cluster,
+    peerIsMember: state.peerIsMember,
+    peerIsFenced: state.peerIsFenced,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfFencePeerHandler(name: string, phase: FencePeerHandlerPhase): Reaction<FencePeerHandlerWork> {
+  return match<string, Reaction<FencePeerHandlerWork>>(name)
+    .with('start', () => () => {})
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
+    .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
+    .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
+    .with('Activated', () => (x, { body }) => onActivated(x, body as Activated))
+    .with('Deactivated', () => x => onDeactivated(x))
+    .with('LinkLost', () => x => onLinkLost(x))
+    .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/drbd.mu:73 */
+function onRegular(x: FencePeerHandlerWork, { members }: Regular): void {
+  const { state } = x
+  state.peerIsMember = x.wrote(5, size(members) === 2)
+  state.peerIsFenced = x.wrote(6, false)
+}
+
+/** spec/cluster/models/drbd.mu:77 */
+function onSynchronized(x: FencePeerHandlerWork, { cluster: given2 }: Synchronized): void {
+  const { state } = x
+  state.cluster = x.wrote(7, given2)
+}
+
+/** spec/cluster/models/drbd.mu:78 */
+function onReconfigured(x: FencePeerHandlerWork, { cluster: given2 }: Reconfigured): void {
+  const { state } = x
+  state.cluster = x.wrote(8, given2)
+}
+
+/** spec/cluster/models/drbd.mu:79 */
+function onPlanned(x: FencePeerHandlerWork, { cluster: given2 }: Planned): void {
+  const { state } = x
+  state.peerIsFenced = x.wrote(9, given2.cib.nodes.items.some(node => !isOnline(node) && isClean(node)))
+  banLostNode(x)
+}
+
+/** spec/cluster/models/drbd.mu:83 */
+function onActivated(x: FencePeerHandlerWork, { role }: Activated): void {
+  const { state } = x
+  state.primary = x.wrote(10, state.primary || role.promoted)
+  ping(x)
+}
+
+/** spec/cluster/models/drbd.mu:87 */
+function onDeactivated(x: FencePeerHandlerWork): void {
+  const { state } = x
+  state.primary = x.wrote(11, false)
+}
+
+/** spec/cluster/models/drbd.mu:88 */
+function onLinkLost(x: FencePeerHandlerWork): void {
+  const { state } = x
+  state.connected = x.wrote(12, false)
+  ping(x)
+}
+
+/** spec/cluster/models/drbd.mu:99 */
+function onAnswer(x: FencePeerHandlerWork, { id, done: done2 }: Answer): void {
+  const { state } = x
+  if (x.asked(13, id === pingId && done2 && state.peerIsMember)) {
+    x.become(14, 'BanningMember')
+    ban(x)
+  } else if (x.asked(15, id === banId && done2)) {
+    x.become(16, 'Done')
+    if (x.asked(17, state.primary)) {
+      x.emit(WroteAlone$({ kind: 'WroteAlone' }))
+    }
+  } else if (x.asked(18, id < 0)) {
+    x.become(19, 'AwaitingFencing')
+    if (x.asked(20, id === pingId)) {
+      banLostNode(x)
+    }
+  }
+}
+
+/** `crmadmin -S` succeeds only if the peer really answers. (spec/cluster/models/drbd.mu:94) */
+function ping(x: FencePeerHandlerWork): void {
+  const { state } = x
+  if (!x.asked(0, state.phase === 'Idle' && state.primary && !state.connected)) return // the handler is not called
+  x.become(1, 'Pinging')
+  x.emit(Ask$({ kind: 'Ask', id: pingId, order: Barrier$({ kind: 'Barrier' }) }))
+}
+
+/** spec/cluster/models/drbd.mu:111 */
+function banLostNode(x: FencePeerHandlerWork): void {
+  const { config, state } = x
+  // the handler waits
+  if (!x.asked(2, state.phase === 'AwaitingFencing' && (state.peerIsFenced || config.impatient))) return
+  x.become(3, 'BanningLostNode')
+  ban(x)
+}
+
+/** spec/cluster/models/drbd.mu:116 */
+function ban(x: FencePeerHandlerWork): void {
+  const { self, state } = x
+  if (!x.asked(4, state.cluster !== null)) return // the node has no CIB yet
+  const given2 = state.cluster
+  if (given2 !== null) {
+    x.emit(Ask$({
+      kind: 'Ask',
+      id: banId,
+      order: Configure$({
+        kind: 'Configure',
+        cluster: promotedOnlyOn(given2, valueAt(given2.hosts, self, '118:83')),
+        changed: emptySet<string>(),
+      }),
+    }))
+  } else {}
+}
+
+const settingsOfFencePeerHandler: Settings<FencePeerHandlerConfig> = {
+  fields: [
+    { name: 'impatient', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    impatient: () => false,
+  },
+  requires: [],
+}
+
+const sitesOfFencePeerHandler: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 95, column: 10, text: 'phase == Idle and primary and not connected', reason: 'the handler is not called' },
+  /* 1 */ { kind: 'assign', file, line: 96, column: 5, text: 'become Pinging', field: 'phase' },
+  /* 2 */ { kind: 'when', file, line: 112, column: 10, text: 'phase == AwaitingFencing and (peerIsFenced or config.impatient)', reason: 'the handler waits' },
+  /* 3 */ { kind: 'assign', file, line: 113, column: 5, text: 'become BanningLostNode', field: 'phase' },
+  /* 4 */ { kind: 'when', file, line: 117, column: 10, text: 'cluster is Some(given)', reason: 'the node has no CIB yet' },
+  /* 5 */ { kind: 'assign', file, line: 74, column: 5, text: 'peerIsMember := size(members) == 2', field: 'peerIsMember' },
+  /* 6 */ { kind: 'assign', file, line: 75, column: 5, text: 'peerIsFenced := false', field: 'peerIsFenced' },
+  /* 7 */ { kind: 'assign', file, line: 77, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
+  /* 8 */ { kind: 'assign', file, line: 78, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
+  /* 9 */ { kind: 'assign', file, line: 80, column: 5, text: 'peerIsFenced := exists node in given.cib.nodes: not isOnline(node) and isClean(node)', field: 'peerIsFenced' },
+  /* 10 */ { kind: 'assign', file, line: 84, column: 5, text: 'primary := primary or role.promoted', field: 'primary' },
+  /* 11 */ { kind: 'assign', file, line: 87, column: 20, text: 'primary := false', field: 'primary' },
+  /* 12 */ { kind: 'assign', file, line: 89, column: 5, text: 'connected := false', field: 'connected' },
+  /* 13 */ { kind: 'if', file, line: 100, column: 8, text: 'id == pingId and done and peerIsMember' },
+  /* 14 */ { kind: 'assign', file, line: 101, column: 7, text: 'become BanningMember', field: 'phase' },
+  /* 15 */ { kind: 'if', file, line: 103, column: 15, text: 'id == banId and done' },
+  /* 16 */ { kind: 'assign', file, line: 104, column: 7, text: 'become Done', field: 'phase' },
+  /* 17 */ { kind: 'if', file, line: 105, column: 10, text: 'primary' },
+  /* 18 */ { kind: 'if', file, line: 106, column: 15, text: 'id < 0' },
+  /* 19 */ { kind: 'assign', file, line: 107, column: 7, text: 'become AwaitingFencing', field: 'phase' },
+  /* 20 */ { kind: 'if', file, line: 108, column: 10, text: 'id == pingId' },
+]
+
+const rulesOfFencePeerHandler: Rules<FencePeerHandlerConfig, FencePeerHandlerState> = {
+  state: [
+    { name: 'primary', shape: { kind: 'bool' }, durable: false },
+    { name: 'connected', shape: { kind: 'bool' }, durable: false },
+    { name: 'cluster', shape: { kind: 'option', of: ClusterShape }, durable: false },
+    { name: 'peerIsMember', shape: { kind: 'bool' }, durable: false },
+    { name: 'peerIsFenced', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfFencePeerHandler,
+  react: reactOfFencePeerHandler,
+  draft: (before, write) => produce<FencePeerHandlerState, Open<FencePeerHandlerState>>(before, write),
+}
+
+/** spec/cluster/models/drbd.mu:60 */
+export const FencePeerHandler: Machine<FencePeerHandlerConfig, FencePeerHandlerState, {
+  hears: Regular | Synchronized | Reconfigured | Planned | Activated | Deactivated | LinkLost | Answer,
+  emits: Ask | WroteAlone,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'FencePeerHandler',
+  module: 'cluster/models/drbd',
+  hash: '9d527b80ab394e8bf7d22b224485f0d5b83bc1aec7585812d43086c07be9de82',
+  config: settingsOfFencePeerHandler.fields,
+  phases: ['Idle', 'Pinging', 'AwaitingFencing', 'BanningMember', 'BanningLostNode', 'Done'],
+  state: rulesOfFencePeerHandler.state,
+  timers: [],
+  receives: [],
+  hears: [
+    RegularShape,
+    SynchronizedShape,
+    ReconfiguredShape,
+    PlannedShape,
+    ActivatedShape,
+    DeactivatedShape,
+    LinkLostShape,
+    AnswerShape,
+  ],
+  sends: [],
+  emits: [AskShape, WroteAloneShape],
+  sites: sitesOfFencePeerHandler,
+  rules: rulesOfFencePeerHandler,
+  configure: (self, given) => configure(settingsOfFencePeerHandler, self, given),
+  initial: (context, kept) => firstState(rulesOfFencePeerHandler, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFencePeerHandler, context, state, input, watch),
+  quick: quickStep(rulesOfFencePeerHandler, copyOfFencePeerHandler),
+}
+
+export interface NoOutdatedPrimaryConfig {}
+
+export interface NoOutdatedPrimaryState {
+  readonly writers: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type NoOutdatedPrimaryGiven = Given<NoOutdatedPrimaryConfig>
+type NoOutdatedPrimaryReading = Reading<NoOutdatedPrimaryConfig, NoOutdatedPrimaryState>
+type NoOutdatedPrimaryWork = Work<NoOutdatedPrimaryConfig, NoOutdatedPrimaryState>
+
+/** The state before `start`. */
+function freshOfNoOutdatedPrimary(): NoOutdatedPrimaryState {
+  return {
+    writers: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfNoOutdatedPrimary(state: NoOutdatedPrimaryState): Open<NoOutdatedPrimaryState> {
+  return {
+    writers: state.writers,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfNoOutdatedPrimary(name: string): Reaction<NoOutdatedPrimaryWork> {
+  return match<string, Reaction<NoOutdatedPrimaryWork>>(name)
+    .with('start', () => () => {})
+    .with('WroteAlone', () => (x, { at }) => onWroteAlone(x, at))
+    .with('Activated', () => (x, { body, at }) => onActivatedOfNoOutdatedPrimary(x, body as Activated, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/drbd.mu:127 */
+function onWroteAlone(x: NoOutdatedPrimaryWork, node: NodeId): void {
+  const { state } = x
+  x.assert(0, 'current', subset(state.writers, setOf<NodeId>([node])))
+  state.writers = x.wrote(1, setOf<NodeId>([node]))
+}
+
+/** spec/cluster/models/drbd.mu:131 */
+function onActivatedOfNoOutdatedPrimary(x: NoOutdatedPrimaryWork, { role }: Activated, node: NodeId): void {
+  const { state } = x
+  x.assert(2, 'current', !role.promoted || subset(state.writers, setOf<NodeId>([node])))
+}
+
+const settingsOfNoOutdatedPrimary: Settings<NoOutdatedPrimaryConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfNoOutdatedPrimary: readonly Site[] = [
+  /* 0 */ { kind: 'assert', file, line: 128, column: 21, text: 'writers subset { node }' },
+  /* 1 */ { kind: 'assign', file, line: 129, column: 5, text: 'writers := { node }', field: 'writers' },
+  /* 2 */ { kind: 'assert', file, line: 131, column: 48, text: 'not role.promoted or writers subset { node }' },
+]
+
+const rulesOfNoOutdatedPrimary: Rules<NoOutdatedPrimaryConfig, NoOutdatedPrimaryState> = {
+  state: [
+    { name: 'writers', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfNoOutdatedPrimary,
+  react: reactOfNoOutdatedPrimary,
+  draft: (before, write) => produce<NoOutdatedPrimaryState, Open<NoOutdatedPrimaryState>>(before, write),
+}
+
+/**
+ * The copies do not resynchronise in these models, so after such a write only that node's copy is current.
+ * (spec/cluster/models/drbd.mu:123)
+ */
+export const NoOutdatedPrimary: Machine<NoOutdatedPrimaryConfig, NoOutdatedPrimaryState> = {
+  kind: 'monitor',
+  name: 'NoOutdatedPrimary',
+  module: 'cluster/models/drbd',
+  hash: '2de329b0c33399d2413047553c8c63c2caf4dd5c915c2fad70b497c3609cfc2a',
+  config: settingsOfNoOutdatedPrimary.fields,
+  phases: [],
+  state: rulesOfNoOutdatedPrimary.state,
+  timers: [],
+  receives: [],
+  hears: [WroteAloneShape, ActivatedShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfNoOutdatedPrimary,
+  rules: rulesOfNoOutdatedPrimary,
+  configure: (self, given) => configure(settingsOfNoOutdatedPrimary, self, given),
+  initial: (context, kept) => firstState(rulesOfNoOutdatedPrimary, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfNoOutdatedPrimary, context, state, input, watch),
+  quick: quickStep(rulesOfNoOutdatedPrimary, copyOfNoOutdatedPrimary),
+}
