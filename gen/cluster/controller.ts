@@ -3147,7 +3147,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'b8773b79f52a3ea8b03dea77058eeedeeb79e5e1f4a6e36d0e7194b1316b7b38',
+  hash: 'e96388829e197d7e7225735fc424e912727320af4102c590229ebe1a39919081',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/cluster/probes-first.mu. Do not edit.
 
-import { dropKeys, emptySet, given, has, pairs, size, union } from '../../src/core/ops.ts'
+import { among, dropKeys, emptySet, given, pairs, size, union } from '../../src/core/ops.ts'
 import { type SortedMap, setOf } from '../../src/core/value.ts'
 import { type Step, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { isUrgent, withoutTicket } from '../cluster/ticket-loss.ts'
@@ -38,8 +38,7 @@ export function probesFirst(
     !work.options.quorate && work.options.policy !== 'Freeze' && work.options.policy !== 'Ignore') {
     return steps
   }
-  const harmless = likelyActive ? setOf<string>(['', 'monitor']) : setOf<string>(['', 'monitor', 'start'])
-  if (steps.values.every(s3 => has(harmless, taskOf(s3)))) {
+  if (onlyStarts(steps) && !(likelyActive && steps.values.some(s3 => taskOf(s3) === 'start'))) {
     return steps
   }
   const names = withoutTicket(work.cib)
@@ -54,4 +53,9 @@ export function probesFirst(
       ),
     ),
   )
+}
+
+/** spec/cluster/probes-first.mu:33 */
+export function onlyStarts(steps: SortedMap<number, Step>): boolean {
+  return steps.values.every(s => among<string>(taskOf(s), '', 'monitor', 'start'))
 }

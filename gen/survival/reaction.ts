@@ -41,12 +41,14 @@ import {
   withoutMonitor,
 } from '../cluster/outcomes.ts'
 import { asFenced, asOnline, withNodeHistory } from '../cluster/peers.ts'
+import { onlyStarts } from '../cluster/probes-first.ts'
 import {
   type Deed,
   DeedShape,
   type Step,
   StepShape,
   clearingsIn,
+  necessaryFor,
   revealsPromotionScore,
   stepsIn,
 } from '../cluster/steps.ts'
@@ -78,19 +80,19 @@ const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
  * The steps of a transition. A plan depends on the CIB alone, so it can be cached. The plan of a quiescent cluster has no steps.
- * (spec/survival/reaction.mu:19)
+ * (spec/survival/reaction.mu:20)
  */
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
-/** A resource on a node. (spec/survival/reaction.mu:22) */
+/** A resource on a node. (spec/survival/reaction.mu:23) */
 export type Copy = Rec & { readonly name: string; readonly host: number }
 
-/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:25) */
+/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:26) */
 export type Request = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
- * `failed` the defects that made an operation fail. (spec/survival/reaction.mu:29)
+ * `failed` the defects that made an operation fail. (spec/survival/reaction.mu:30)
  */
 export type Round = Rec & {
   readonly at: Situation
@@ -146,11 +148,10 @@ const Promotion$ = maker<Promotion>('name', 'number', 'score', 'permanent')
 
 export const defaultPromotionScore: number = 5
 
-/** spec/survival/reaction.mu:36 */
+/** spec/survival/reaction.mu:37 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
-  const all = mapValues(executableSteps(transition), (s, id) => withGuestFencing(transition.work, id, s))
-  const steps = size(clearingsIn(all, cib)) === 0 ? all : clearingsIn(all, cib)
+  const steps = mapValues(executableSteps(transition), (s, id) => withGuestFencing(transition.work, id, s))
   const quiescent = steps.values.every(s2 => !changesState(s2.deed))
   return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(transition.work, quiescent) })
 }
@@ -245,9 +246,28 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
 }
 
 /**
+ * The part of a plan that the controller executes before it runs the scheduler again: the clearing of fail counts, or else the probes that
+ * make promotion scores count, if the plan does more than start resources (see `cluster/probes-first`).
+ * (spec/survival/reaction.mu:104)
+ */
+export function firstPartOf(plan: Plan, cib: Cib): Plan {
+  const clearings = clearingsIn(plan.steps, cib)
+  if (size(clearings) !== 0) {
+    return alter(plan, { steps: clearings })
+  }
+  const probes = setOf<number>(
+    pairs(plan.steps).filter(([id, s]) => revealsPromotionScore(s.deed, cib)).map(([id, s]) => id),
+  )
+  if (size(probes) === 0 || onlyStarts(plan.steps)) {
+    return plan
+  }
+  return alter(plan, { steps: necessaryFor(plan.steps, probes) })
+}
+
+/**
  * Whether the controller computes another transition after this one without a further event, as `cluster/controller/transition` does.
  * It does not if all went as planned. The scheduler may then still have actions, which wait for the next event.
- * (spec/survival/reaction.mu:104)
+ * (spec/survival/reaction.mu:114)
  */
 export function causesTransition(before2: Cib, result: Round): boolean {
   const cib = result.at.cib
@@ -270,13 +290,13 @@ export function causesTransition(before2: Cib, result: Round): boolean {
     )
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:127) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:137) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:133) */
+/** Executes one action, and records its result. (spec/survival/reaction.mu:143) */
 export function applyAction(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
@@ -320,7 +340,7 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:166)
+ * (spec/survival/reaction.mu:176)
  */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
@@ -328,7 +348,7 @@ export function taskOf(job: Job): string {
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:169)
+ * (spec/survival/reaction.mu:179)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -358,30 +378,30 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:187) */
+/** A node's operation history. (spec/survival/reaction.mu:197) */
 export function historyAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '187:74'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '197:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:190) */
+/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:200) */
 export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:194)
+ * (spec/survival/reaction.mu:204)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '195:14')
+  const node = itemAt(cluster2.cib.nodes, h, '205:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '196:3',
+        '206:3',
       ),
     }),
   })
@@ -390,7 +410,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:202)
+ * anonymous clones too. (spec/survival/reaction.mu:212)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -404,29 +424,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:212)
+ * (spec/survival/reaction.mu:222)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '214:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '224:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '216:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '226:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '220:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '230:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:224 */
+/** spec/survival/reaction.mu:234 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -435,11 +455,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '226:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '236:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '225:3',
+        '235:3',
       ),
     }),
   })
@@ -448,7 +468,7 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:233)
+ * (spec/survival/reaction.mu:243)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
@@ -478,7 +498,7 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
 
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:250)
+ * (spec/survival/reaction.mu:260)
  */
 export function keepingReload(own: Own, job: Job): Own {
   const history = historyOf(own, job)
@@ -488,11 +508,11 @@ export function keepingReload(own: Own, job: Job): Own {
   return withHistory(own, job, alter(history, { changedSinceStart: 'Reloadable' }))
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:259) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:269) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '261:16')
+    const node = itemAt(cluster2.cib.nodes, h, '271:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -500,7 +520,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '263:7',
+            '273:7',
           ),
         }),
       })
@@ -511,7 +531,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:269)
+ * (spec/survival/reaction.mu:279)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -520,14 +540,14 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '270:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '280:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '272:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '282:14').promotions.items.filter(
               p => p.name !== job.name || p.number !== job.number || p.score < 0 || p.permanent
             ),
           ),
         }),
-        '270:3',
+        '280:3',
       ),
     }),
   })
@@ -537,7 +557,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:281)
+ * (spec/survival/reaction.mu:291)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -548,13 +568,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '284:14',
+      '294:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '286:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '296:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '287:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '297:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -562,13 +582,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '288:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '298:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '289:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '299:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score, permanent: false }),
               ),
             }),
-            '288:7',
+            '298:7',
           ),
         }),
       })
@@ -580,7 +600,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:298)
+ * (spec/survival/reaction.mu:308)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
@@ -596,11 +616,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '305:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '315:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:309 */
+/** spec/survival/reaction.mu:319 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

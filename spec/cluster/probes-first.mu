@@ -20,11 +20,14 @@ fn probesFirst(steps: map<int, Step>, work: SchedulerState, likelyActive: bool):
     or not work.options.quorate and work.options.noQuorumPolicy != Freeze and work.options.noQuorumPolicy != Ignore {
     return steps
   }
-  let harmless = if likelyActive then { "", "monitor" } else { "", "monitor", "start" }
-  if forall _, s in steps: taskOf(s) in harmless { return steps }
+  if onlyStarts(steps) and not (likelyActive and exists _, s in steps: taskOf(s) == "start") {
+    return steps
+  }
   let names = withoutTicket(work.cib)
   return necessaryFor(
     steps,
     probes + { id for id, s in steps where isUrgent(s, names) and not s.command is FenceNode(_, "on") }
   )
 }
+
+fn onlyStarts(steps: map<int, Step>): bool = forall _, s in steps: taskOf(s) in { "", "monitor", "start" }

@@ -4,7 +4,8 @@
 use cluster/outcomes: historyOf, isActionEntry, withHistory, AgentResult, Job, NodeHistory, withAgentResult,
   withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
-use cluster/steps: StepCommand, Step, clearingsIn, revealsPromotionScore, stepsIn
+use cluster/probes-first: onlyStarts
+use cluster/steps: StepCommand, Step, clearingsIn, necessaryFor, revealsPromotionScore, stepsIn
 use policy/cib: Cib, Promotion
 use policy/constraints/unowned: oppositesIn
 use policy/scheduler: Transition, schedule
@@ -35,8 +36,7 @@ type TransitionResult as "Round" = {
 
 fn planOf(cib: Cib): Plan {
   let transition = schedule(cib)
-  let all = { id: withGuestFencing(transition.work, id, s) for id, s in executableSteps(transition) }
-  let steps = if clearingsIn(all, cib) == {} then all else clearingsIn(all, cib)
+  let steps = { id: withGuestFencing(transition.work, id, s) for id, s in executableSteps(transition) }
   let quiescent = forall _, s in steps: not changesState(s.command)
   return Plan(steps: if quiescent then {} else steps, survey: surveyOf(transition.work, quiescent))
 }
@@ -97,6 +97,16 @@ fn executePlan(given: ClusterState, plan: Plan, fencer: Fencer): TransitionResul
     ready := readyIn(left, stuck)
   }
   return result
+}
+
+/// The part of a plan that the controller executes before it runs the scheduler again: the clearing of fail counts, or else the probes that
+/// make promotion scores count, if the plan does more than start resources (see `cluster/probes-first`).
+fn firstPartOf(plan: Plan, cib: Cib): Plan {
+  let clearings = clearingsIn(plan.steps, cib)
+  if clearings != {} { return plan with { steps: clearings } }
+  let probes = { id for id, s in plan.steps where revealsPromotionScore(s.command, cib) }
+  if probes == {} or onlyStarts(plan.steps) { return plan }
+  return plan with { steps: necessaryFor(plan.steps, probes) }
 }
 
 /// Whether the controller computes another transition after this one without a further event, as `cluster/controller/transition` does.

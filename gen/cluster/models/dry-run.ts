@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '606ed48a1901b09ae5e3d36cb750af33f99df2d062447440b5c321653cf6793f',
+  hash: '26bdbdb2d624fc0ab8859e9d682e73d51b9a37a5e42157262c4dd65a9ae56701',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -8,7 +8,7 @@ import { parsed } from '../../runtime/resources/cib/changes.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { type Change, type ChangeResult, cibChange, requireQuorum, wasDisconnected } from './change.ts'
-import { membersIn, restarted, stranded, vacated } from './goals.ts'
+import { membersIn, stranded, vacated } from './goals.ts'
 
 // The actions of `muster resources` that are more than one edit of the CIB.
 
@@ -76,7 +76,6 @@ export function restart(resource: string, on: string | undefined, timeout: numbe
         for (const signal of signals) process.off(signal, interrupted)
       }
     },
-    inPlace: restarted({ resource, node: on }),
     propose: async (node, live) => ({ interim: (await cibChange(request).propose(node, live)).cib as Element }),
   }
 }

@@ -10,6 +10,7 @@ import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, cibIn, liveCib, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { loadCib } from '../shared/load-cib.ts'
 import { fencedText, watchFencing } from './fenced.ts'
+import { watchRestarts } from './restarted.ts'
 
 /** The exit codes. `unmet` means that `--wait` did not see the change take effect, and `nobody` that no node answers. */
 export const codes = { done: 0, refused: 1, inquorate: 2, unmet: 3, misuse: 4, nobody: 4 }
@@ -31,8 +32,6 @@ export interface Change {
   readonly unmet?: (before: ResourcesStatus, after: ResourcesStatus) => readonly string[]
   /** For `--wait`: lists side effects that the operator may not have expected. */
   readonly warnings?: (before: ResourcesStatus, after: ResourcesStatus) => readonly string[]
-  /** For `--wait`: lists the restarts that the command makes. The status does not show one within the second of the previous start. */
-  readonly inPlace?: (before: ResourcesStatus, after: ResourcesStatus) => readonly PlacementChange[]
   /** The command is meant to fence, so `--wait` does not report fencing as unexpected. */
   readonly fences?: true
   /** A note that is printed after the change. */
@@ -122,9 +121,7 @@ export async function carryOut(node: Ask, change: Change, options: ChangeOptions
     ;(await import('../shared/dry-run.ts')).printDryRun(live, proposal, options)
     return codes.done
   }
-  const start = options.wait
-    ? { before: await node<ResourcesStatus>({ do: 'resources' }), fencedSince: await watchFencing(node) }
-    : undefined
+  const start = options.wait ? await startOf(node) : undefined
   const made = await change.make(node)
   const result = start && (await outcome(node, change, start, timeoutMsOf(options)))
   const { changes = [], fenced = [], unmet = [], warnings = [] } = result ?? {}
@@ -148,6 +145,12 @@ export async function carryOut(node: Ask, change: Change, options: ChangeOptions
 interface Start {
   readonly before: ResourcesStatus
   readonly fencedSince: () => Promise<readonly string[]>
+  readonly restartedSince: (after: ResourcesStatus) => Promise<readonly PlacementChange[]>
+}
+
+async function startOf(node: Ask): Promise<Start> {
+  const before = await node<ResourcesStatus>({ do: 'resources' })
+  return { before, fencedSince: await watchFencing(node), restartedSince: await watchRestarts(node, before) }
 }
 
 interface Outcome {
@@ -157,7 +160,12 @@ interface Outcome {
   readonly warnings: readonly string[]
 }
 
-async function outcome(node: Ask, change: Change, { before, fencedSince }: Start, timeout: number): Promise<Outcome> {
+async function outcome(
+  node: Ask,
+  change: Change,
+  { before, fencedSince, restartedSince }: Start,
+  timeout: number,
+): Promise<Outcome> {
   const placements = ({ resources }: ResourcesStatus) => Object.fromEntries(resources.map(one => [one.name, one]))
   const expectsFencing = (name: string) =>
     change.fences || before.nodes.some(one => one.name === name && one.is === 'unclean')
@@ -168,7 +176,7 @@ async function outcome(node: Ask, change: Change, { before, fencedSince }: Start
     const fenced = await fencedSince()
     const unmet = [...unexpected(fenced), ...(change.unmet?.(before, after) ?? []), ...newFailures(before, after)]
     return {
-      changes: [...placementChanges(placements(before), placements(after)), ...restarts(before, after, change)],
+      changes: [...placementChanges(placements(before), placements(after)), ...(await restartedSince(after))],
       fenced,
       unmet: [
         ...(after.quorate ? [] : ['this partition has no quorum']),
@@ -185,22 +193,6 @@ async function outcome(node: Ask, change: Change, { before, fencedSince }: Start
     const advice = lost ? '. If this node was fenced, --fence-history on another node shows that' : ''
     return { changes: [], fenced, unmet: [...unexpected(fenced), error.message + advice], warnings: [] }
   }
-}
-
-/** The instances that have kept their node and role, and have been started or promoted again, or that the command is known to restart. */
-function restarts(before: ResourcesStatus, after: ResourcesStatus, change: Change): readonly PlacementChange[] {
-  const earlier = new Map(before.resources.map(one => [one.name, one]))
-  const known = new Map(change.inPlace?.(before, after).map(one => [one.resource, one.nodes]))
-  return after.resources.flatMap(({ name, lastActions = [] }) => {
-    const was = earlier.get(name)
-    const again = lastActions.filter(({ node, operation, at }) => {
-      const previous = was?.lastActions?.find(one => one.node === node)
-      if (!previous || (previous.operation === operation && previous.at === at)) return false
-      return operation === 'start' || (operation === 'promote' && was?.promoted?.includes(node))
-    })
-    const nodes = [...new Set([...(known.get(name) ?? []), ...again.map(one => one.node)])]
-    return nodes.length === 0 ? [] : { what: 'Restart' as const, resource: name, nodes }
-  })
 }
 
 function newFailures(before: ResourcesStatus, after: ResourcesStatus): readonly string[] {

@@ -73,13 +73,3 @@ export function stranded(before: ResourcesStatus, after: ResourcesStatus): reado
       : [],
   )
 }
-
-/** Lists the instances that run on the same node as before the restart. */
-export function restarted({ resource, node }: Target): NonNullable<Change['inPlace']> {
-  return (before, after) =>
-    membersIn(after, resource).flatMap(({ name, on }) => {
-      const was = membersIn(before, name).flatMap(one => one.on)
-      const nodes = on.filter(at => was.includes(at) && at === (node ?? at))
-      return nodes.length === 0 ? [] : { what: 'Restart' as const, resource: name, nodes }
-    })
-}

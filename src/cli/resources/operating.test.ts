@@ -191,8 +191,7 @@ test('--wait exits 3 if the change is made and fails, or takes too long', async 
 
 test('--wait lists a restart for new parameters, and that of the dependents', async () => {
   await typed('resources --enable site --wait')
-  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 5000 })
-  const { stdout } = await typed('resources --set address ip=10.0.0.2 --wait').finally(() => vi.useRealTimers())
+  const { stdout } = await typed('resources --set address ip=10.0.0.2 --wait')
   expect(stdout).toMatch(/^ {2}\* Restart +address +on alpha\n {2}\* Restart +web +on alpha\ndone\n$/)
   expect((await typed('resources --meta web priority=1 --wait')).stdout).toBe('done\n')
 })
@@ -210,7 +209,7 @@ test('--wait reports a fencing that happened meanwhile', async () => {
   Object.assign(node.resources.requests ?? {}, { 'fence-history': () => ({ events: histories.shift() }) })
   expect(await typed('resources --set web port=80 --wait')).toEqual({
     status: 3,
-    stdout: '  * Fence   gamma\n',
+    stdout: '  * Fence   gamma\n  * Restart web  on alpha\n',
     stderr: expect.stringContaining('gamma was fenced meanwhile'),
   })
 })

@@ -33,6 +33,7 @@ import { dispatching } from './remote/dispatch.ts'
 import { type ClusterRequest, createRequests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
 import { siteRequests } from './site-requests.ts'
+import { startCounts } from './start-counts.ts'
 import { storageChecks } from './storage.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
@@ -97,6 +98,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const manual = fenceRequests(options, context, requests.order)
   const operator = operatorRequests(options, context, requests)
   const attributes = attributeRequests(options, context)
+  const starts = startCounts(context)
   const stopTicking = every(clock, tick, () => sendSignal(rec({ kind: 'Clock', now: seconds(clock) })))
   let released = false
   // Unless it is shutting down already, a node is released because it was fenced.
@@ -120,6 +122,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ...attributes.requests,
     ...manual.requests,
     ...operator.requests,
+    'resources-starts': () => ({ starts: starts.list() }) as unknown as Json,
   }
 
   return {
@@ -135,6 +138,7 @@ export function createResources(options: ResourcesOptions): Resources {
       revisionLog(options.folder, context),
       fencing(context),
       manual,
+      starts,
       versionLog(context),
       nodelistLog(text => log('nodelist', text)),
       alerting({

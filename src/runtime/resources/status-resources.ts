@@ -27,8 +27,6 @@ export interface ResourceStatus {
   readonly failedOn?: readonly string[]
   /** A failure has blocked it: the cluster does nothing about it until a cleanup. */
   readonly blocked?: true
-  /** The last completed action on each node in `on`. */
-  readonly lastActions?: readonly LastAction[]
   /** `target-role` is Stopped. */
   readonly disabled?: true
   /** Also set in maintenance. */
@@ -46,13 +44,6 @@ export interface ResourceStatus {
   /** A sentence for each node on which it has failed. */
   readonly failures: readonly string[]
   readonly failedOperations?: readonly FailedOperation[]
-}
-
-export interface LastAction {
-  readonly node: string
-  readonly operation: string
-  /** In ISO 8601, to the second. A migration has no time. */
-  readonly at: string | null
 }
 
 /** The failures of one operation on one node. */
@@ -103,10 +94,6 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
       on,
       ...(active.some(one => isFailed(one.history)) && blocked().has(name) && { blocked: true }),
       ...unlessEmpty(
-        'lastActions',
-        active.flatMap(one => lastActionOn(one.node, one.history)),
-      ),
-      ...unlessEmpty(
         'promoted',
         mine.filter(one => isPromoted(one.history)).map(one => one.node),
       ),
@@ -134,11 +121,6 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
 function blockedIn(cib: Cib): ReadonlySet<string> {
   const { resources } = unpackHistory(unpackConfiguration(cib))
   return new Set(resources.items.flatMap(one => (one.blocked ? one.name : [])))
-}
-
-function lastActionOn(node: string, { outcomes }: History): LastAction[] {
-  const last = lastAction(outcomes)
-  return last ? [{ node, operation: last.task, at: timeText(last.changed) }] : []
 }
 
 function unlessEmpty<K extends string, T>(key: K, items: readonly T[]): Partial<Record<K, readonly T[]>> {

@@ -52,7 +52,6 @@ describe('a resource', () => {
       name: 'web',
       agent: 'ocf:muster:Trial',
       on: ['alpha'],
-      lastActions: [{ node: 'alpha', operation: 'start', at: '1970-01-01T00:01:00.000Z' }],
       doing: [],
       failures: [],
     })

@@ -159,10 +159,11 @@ function settled(root: Element, proposal: Proposal, now: number): Settled & { re
   const interim =
     proposal.interim && new Reactor(scope.site, newTally()).settle(reconfigured(scope, proposal.interim).start)
   const start = interim ? reconfigured({ ...scope, start: interim.at }, root).start : startOf(scope, proposal)
-  const afterInterim = (last: Scene): Scene =>
-    rec({ ...last, done: new List([...(interim?.done ?? []), ...last.done]) })
-  const scene = afterInterim(reactor.settle(start))
-  return { subject, reactor, scene, reaction: afterInterim(reactor.react(start)), scope: { ...scope, start: scene.at } }
+  const following = (earlier: Scene | undefined, last: Scene): Scene =>
+    rec({ ...last, done: new List([...(earlier?.done ?? []), ...last.done]) })
+  const reaction = following(interim, reactor.react(start))
+  const scene = reaction.finish.kind === 'Rests' ? following(reaction, reactor.settle(reaction.at)) : reaction
+  return { subject, reactor, scene, reaction, scope: { ...scope, start: scene.at } }
 }
 
 function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Proposal): Situation {

@@ -13,6 +13,7 @@ import {
 import {
   causesTransition,
   executePlan,
+  firstPartOf,
   maxTransitions,
   type Plan,
   planOf,
@@ -67,15 +68,15 @@ export class Reactor {
 
   /** Executes transitions until one is empty, a CIB repeats, or `maxTransitions` is reached. */
   settle(from: Situation): Scene {
-    return this.#run(from, () => true)
+    return this.#run(from, false)
   }
 
-  /** The same, but only for as long as a controller continues by itself. */
+  /** The same in the steps of Muster's controller, and only for as long as that continues by itself. */
   react(from: Situation): Scene {
-    return this.#run(from, causesTransition)
+    return this.#run(from, true)
   }
 
-  #run(from: Situation, continues: (before: Cib, round: Round) => boolean): Scene {
+  #run(from: Situation, asController: boolean): Scene {
     const keys: string[] = []
     const rounds: Round[] = []
     for (let at = from; ; ) {
@@ -86,10 +87,10 @@ export class Reactor {
         const finish = plan.steps.size === 0 ? rests : finishOf(rounds.slice(cycle))
         return rec({ at, survey: plan.survey, finish, done: actionsOf(rounds) })
       }
-      const round = executePlan(at, plan, this.#site.fencer)
+      const round = executePlan(at, asController ? firstPartOf(plan, at.cib) : plan, this.#site.fencer)
       keys.push(key)
       rounds.push(round)
-      if (!continues(at.cib, round))
+      if (asController && !causesTransition(at.cib, round))
         return rec({ at: round.at, survey: this.plan(round.at.cib).survey, finish: rests, done: actionsOf(rounds) })
       at = round.at
     }

@@ -53,6 +53,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
   function sendSignal(signal: Named): void {
     const step = nodeStep(node, state, { kind: 'signal', signal: signal as never }, {})
     state = step.state
+    if (signal.kind === 'Announced') resources.handlerFor(signal.kind)?.(signal)
     for (const effect of step.parts.flatMap(part => part.effects)) {
       if (effect.kind !== 'emit') continue
       const { signal: emitted } = effect
