@@ -13,6 +13,8 @@ export interface ConfKey {
 export interface ConfSection {
   readonly name: string
   readonly nameSpan: Span
+  /** The line of the closing brace, if there is one. */
+  readonly lastLine?: number
   readonly keys: readonly ConfKey[]
   readonly sections: readonly ConfSection[]
 }
@@ -20,6 +22,7 @@ export interface ConfSection {
 interface OpenSection {
   readonly name: string
   readonly nameSpan: Span
+  lastLine?: number
   readonly keys: ConfKey[]
   readonly sections: ConfSection[]
 }
@@ -103,7 +106,7 @@ function apply(line: Line, open: OpenSection[], report: Report): void {
       return
     }
     case 'close':
-      if (open.length > 1) open.pop()
+      if (open.length > 1) (open.pop() as OpenSection).lastLine = line.span.line
       else report.error('CF004', line.span, 'there is no section to close here', 'remove it, or open a section above')
   }
 }

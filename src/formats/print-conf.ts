@@ -10,16 +10,18 @@ export interface ConfParts {
   readonly more?: readonly string[]
   readonly quorum?: Settings
   readonly inQuorum?: readonly string[]
+  readonly nodelist?: Settings
   readonly nodes: readonly Settings[]
 }
 
 /** Prints a corosync.conf with votequorum. All other keys that are not given keep their defaults. */
-export function confText({ totem, inTotem = [], more = [], quorum, inQuorum = [], nodes }: ConfParts): string {
+export function confText(parts: ConfParts): string {
+  const { totem, inTotem = [], more = [], quorum, inQuorum = [], nodelist = {}, nodes } = parts
   return [
     section('totem', { version: 2, ...totem }, ...inTotem),
     ...more,
     section('quorum', { provider: 'corosync_votequorum', ...quorum }, ...inQuorum),
-    section('nodelist', {}, ...nodes.map(node => section('node', node))),
+    section('nodelist', nodelist, ...nodes.map(node => section('node', node))),
   ].join('')
 }
 

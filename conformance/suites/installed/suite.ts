@@ -4,6 +4,7 @@ import type { SuiteResult } from '../suite.ts'
 import { defaults } from './defaults.ts'
 import { exporter } from './exporter.ts'
 import { rollingUpgrade } from './rolling-upgrade.ts'
+import { setups } from './setup.ts'
 import { chromium, statusPage } from './status-page.ts'
 import { takeovers } from './takeover.ts'
 import { upgrades } from './upgrade.ts'
@@ -14,7 +15,7 @@ export function installed(): Promise<SuiteResult> {
   return labSuite({
     suite: 'installed',
     // The longest first.
-    scenarios: [rollingUpgrade, ...takeovers, ...upgrades, ...watchdogs, statusPage, ...defaults],
+    scenarios: [rollingUpgrade, ...takeovers, ...upgrades, ...watchdogs, ...setups, statusPage, ...defaults],
     compared: [exporter],
     defaultScenarios: 'defaults,watchdog_partition,status_page,takeover',
     nightlyStacks: 'muster',

@@ -8,6 +8,7 @@ import { policy } from './policy.ts'
 import { fmt, gen, lsp, mutate, newProject, simulate, test } from './protocols.ts'
 import { cib, resources, tools } from './resources.ts'
 import { run } from './run.ts'
+import { setup } from './setup.ts'
 import { certificates, ticket } from './ticket.ts'
 import type { Verb } from './verb.ts'
 
@@ -16,6 +17,7 @@ export const verbs: Readonly<Record<string, readonly Verb[]>> = {
   'Check a cluster or a model': [check, policy],
   'Explain an incident': [conform, show],
   'Run a cluster': [
+    setup,
     node,
     satellite,
     cluster,

@@ -1,0 +1,126 @@
+import { isUtf8 } from 'node:buffer'
+import { randomBytes } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { edited, unifiedDiff } from '../../advise/corosync/edit.ts'
+import { loadCorosyncConf, readConfText, renderDiagnostics } from '../../advise/corosync/file.ts'
+import { withCibNode } from '../../advise/setup/cib-nodes.ts'
+import { firstFiles } from '../../advise/setup/first-files.ts'
+import { parseNode } from '../../advise/setup/new-node.ts'
+import { withNode, withoutNode } from '../../advise/setup/nodelist-edits.ts'
+import type { CorosyncConf, NodeConf } from '../../formats/corosync-conf.ts'
+import { xmlTextIn } from '../../formats/input/xml-text.ts'
+import type { Reader } from '../../formats/totem-crypto.ts'
+import { WrongRequest } from '../../policy/wrong-request.ts'
+import { systemFolders } from '../../runtime/control/state-folder.ts'
+import { admit } from '../../runtime/resources/admission.ts'
+import { localNodeOf } from '../shared/daemon.ts'
+import { membersOf } from '../shared/load-cib.ts'
+import { type Draft, exists, installedFiles } from './files.ts'
+import { type Step, stepsToAdd, stepsToRemove, stepsToStart } from './next-steps.ts'
+
+/** The files to write, and what to tell the operator. */
+export interface Plan {
+  readonly conf: CorosyncConf
+  /** The configuration that is edited; absent for a new cluster. */
+  readonly before?: CorosyncConf
+  readonly drafts: readonly Draft[]
+  /** The new files, or the edit of corosync.conf as a diff. */
+  readonly preview: string
+  readonly notes: readonly string[]
+  readonly steps: readonly Step[]
+}
+
+/** The size that corosync-keygen gives a key. */
+const keyBytes = 256
+
+/** Throws `WrongRequest`. */
+export function newCluster(root: string, name: string, words: readonly string[]): Plan {
+  const files = filesBelow(root)
+  const texts = firstFiles(name, words.map(parseNode))
+  const conf = validConf(texts.conf, files.conf, 'corosync')
+  validConf(texts.conf, files.conf, 'Muster')
+  const [error] = cibErrors(texts.cib, files.cib, conf)
+  if (error !== undefined) throw new WrongRequest(`the first CIB would be invalid: ${error}`)
+  const all = Object.values(installedFiles)
+  const stored = path.join(root, systemFolders.node, 'current-cib.xml')
+  return {
+    conf,
+    drafts: [
+      { file: files.conf, content: Buffer.from(texts.conf), mode: 0o644 },
+      { file: files.key, content: randomBytes(keyBytes), mode: 0o600 },
+      // Passwords of fence devices may be added to it.
+      { file: files.cib, content: Buffer.from(texts.cib), mode: 0o600 },
+    ],
+    preview: `==> ${files.conf} <==\n${texts.conf}\n==> ${files.cib} <==\n${texts.cib}`,
+    notes: exists(stored)
+      ? [`a node has stored a CIB in ${path.dirname(stored)}, and ignores the first CIB until that folder is removed`]
+      : [],
+    steps: stepsToStart(conf, { root, local: localOf(root, conf.nodes), files: all, edited: all }),
+  }
+}
+
+/** Adds the node `NAME=ADDRESS`, or removes the node `NAME`. Throws `WrongRequest`. */
+export async function changedCluster(root: string, change: 'add' | 'remove', word: string): Promise<Plan> {
+  const files = filesBelow(root)
+  if (!exists(files.conf)) throw new WrongRequest(`there is no ${files.conf}; run this on a node, or give --root`)
+  const { conf: before, text, diagnostics } = await loadCorosyncConf(files.conf, 'Muster')
+  if (!before) throw new WrongRequest(`${files.conf} is invalid\n${renderDiagnostics(diagnostics, files.conf, text)}`)
+  const { node, edit, notes } =
+    change === 'add' ? withNode(before, text, parseNode(word)) : withoutNode(before, text, word)
+  // A file that corosync accepts must stay so, since the ring may have nodes of both kinds.
+  if (readConfText(text, files.conf, 'corosync').conf) validConf(edited(text, edit), files.conf, 'corosync')
+  const conf = validConf(edited(text, edit), files.conf, 'Muster')
+  const content = Buffer.from(edited(text, edit), isUtf8(readFileSync(files.conf)) ? 'utf8' : 'latin1')
+  const cib = changedCib(files.cib, node, change)
+  const key = path.relative('/', before.totem.keyfile ?? `/${installedFiles.key}`)
+  const origin = {
+    root,
+    local: localOf(root, [...new Set([...before.nodes, node])]),
+    files: [installedFiles.conf, key, installedFiles.cib].filter(file => exists(path.join(root, file))),
+    edited: [installedFiles.conf, ...cib.map(() => installedFiles.cib)],
+  }
+  return {
+    conf,
+    before,
+    drafts: [{ file: files.conf, content }, ...cib],
+    preview: unifiedDiff(text, edit, files.conf),
+    notes,
+    steps: (change === 'add' ? stepsToAdd : stepsToRemove)(conf, node, origin),
+  }
+}
+
+function filesBelow(root: string): Record<keyof typeof installedFiles, string> {
+  const { conf, key, cib } = installedFiles
+  return { conf: path.join(root, conf), key: path.join(root, key), cib: path.join(root, cib) }
+}
+
+function validConf(text: string, file: string, reader: Reader): CorosyncConf {
+  const { conf, diagnostics } = readConfText(text, file, reader)
+  if (conf) return conf
+  const errors = diagnostics.filter(one => one.severity === 'error').map(one => one.message)
+  throw new WrongRequest(`${file} would be invalid: ${errors.join('; ')}`)
+}
+
+function cibErrors(text: string, file: string, conf: CorosyncConf): string[] {
+  return admit(text, file, membersOf(conf)).diagnostics.flatMap(one => (one.severity === 'error' ? [one.message] : []))
+}
+
+function changedCib(file: string, node: NodeConf, change: 'add' | 'remove'): Draft[] {
+  if (!exists(file)) return []
+  const text = cibTextOf(file)
+  const changed = withCibNode(text, node, change)
+  return changed === text ? [] : [{ file, content: Buffer.from(changed) }]
+}
+
+function cibTextOf(file: string): string {
+  try {
+    return xmlTextIn(readFileSync(file), 'exact')
+  } catch (error) {
+    throw new WrongRequest(`the CIB ${file} cannot be read: ${(error as Error).message}`)
+  }
+}
+
+function localOf(root: string, nodes: readonly NodeConf[]): number | undefined {
+  return root === '/' ? localNodeOf(nodes.map(one => [one.id, one.address])) : undefined
+}

@@ -1,0 +1,93 @@
+import path from 'node:path'
+import type { ConfFinding } from '../../advise/corosync/finding.ts'
+import { type Review, reviewOf } from '../../advise/setup/review.ts'
+import { shellWord } from '../../core/shell.ts'
+import { WrongRequest } from '../../policy/wrong-request.ts'
+import { listed, wrapped } from '../../report/check-text.ts'
+import { clearProgress } from '../../search/explore-models.ts'
+import { refuse } from '../shared/refuse.ts'
+import { exists, writeAll } from './files.ts'
+import { stepsText } from './next-steps.ts'
+import { changedCluster, newCluster, type Plan } from './plans.ts'
+
+interface SetupOptions {
+  readonly name?: string
+  readonly add?: string
+  readonly remove?: string
+  readonly root: string
+  readonly force?: boolean
+  readonly dryRun?: boolean
+}
+
+/** Drafts the files, checks them, and only then writes them. It contacts no node. */
+export async function run(nodes: readonly string[], options: SetupOptions): Promise<number> {
+  try {
+    return await carryOut(await planOf(nodes, options), options)
+  } catch (error) {
+    if (error instanceof WrongRequest) return refuse(error.message)
+    const { code, syscall, message } = error as NodeJS.ErrnoException
+    if (syscall === undefined) throw error
+    return refuse(`${message}${code === 'EACCES' ? '; run this as root, or give --root' : ''}`)
+  }
+}
+
+async function planOf(nodes: readonly string[], { name = 'muster', add, remove, root }: SetupOptions): Promise<Plan> {
+  const changed = add ?? remove
+  if (changed === undefined && nodes.length === 0)
+    throw new WrongRequest('name the nodes, as in: muster setup alpha=192.0.2.1 beta=192.0.2.2')
+  if (changed === undefined) return newCluster(path.resolve(root), name, nodes)
+  if (nodes.length > 0) throw new WrongRequest('add or remove one node at a time, so that the others keep quorum')
+  return changedCluster(path.resolve(root), add === undefined ? 'remove' : 'add', changed)
+}
+
+async function carryOut(plan: Plan, { force, dryRun }: SetupOptions): Promise<number> {
+  const taken = plan.before ? [] : plan.drafts.map(one => one.file).filter(exists)
+  if (taken.length > 0 && !force)
+    return declined(
+      `${listed(taken)} ${taken.length > 1 ? 'exist' : 'exists'}. --add and --remove change a cluster's nodes; ` +
+        '--force starts over with a new key, and keeps backups',
+    )
+  const review = await reviewOf(plan.conf)
+  const known = plan.before && review.problems.length > 0 ? (await reviewOf(plan.before)).problems : []
+  clearProgress()
+  const fresh = review.problems.filter(one => !known.some(({ property }) => property === one.property))
+  if (plan.before || dryRun) process.stdout.write(`${plan.preview}\n`)
+  print(reviewText(plan, review))
+  if (fresh.length > 0 && !force)
+    return declined(`the change causes ${listed(fresh.map(one => one.property))}; correct the file, or give --force`)
+  if (dryRun) print(['', 'Dry run: nothing was written.'])
+  else print(['', ...writeAll(plan.drafts), '', 'Next, on this machine:', ...stepsText(plan.steps)])
+  return 0
+}
+
+function reviewText({ conf, before, notes }: Plan, { survival, problems, proved, undecided }: Review): string[] {
+  const size = conf.nodes.length
+  const statements = [
+    ...survival,
+    ...(proved.length > 0 ? [`proved for any number of faults: ${proved.join(', ')}`] : []),
+    ...(undecided.length > 0 ? [`not decided: ${undecided.join(', ')}; try muster check ${shellWord(conf.file)}`] : []),
+    ...problems.map(problemText),
+    ...(size % 2 === 0 && !conf.quorum.device && !conf.quorum.autoTieBreaker
+      ? ['note: one more node or a quorum device would let exactly one side of an even split continue']
+      : []),
+    ...notes.map(one => `note: ${one}`),
+  ]
+  return [
+    `The cluster ${conf.totem.clusterName ? `${conf.totem.clusterName} ` : ''}with ${size} node${size > 1 ? 's' : ''}:`,
+    ...statements.flatMap(one => wrapped(`  ${one}`, 4)),
+    ...(before ? [] : ['It still needs a fence device: until it has one, it starts no resource.']),
+  ]
+}
+
+function problemText({ severity, property, meaning, remedy }: ConfFinding): string {
+  return `${severity} ${property}: ${meaning}${remedy ? ` ${remedy}` : ''}`
+}
+
+function declined(why: string): number {
+  process.stderr.write(`muster: nothing was written: ${why}\n`)
+  return 1
+}
+
+function print(lines: readonly string[]): void {
+  process.stdout.write(`${lines.join('\n')}\n`)
+}
