@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'a9f9753492aca7b7d98c2cf384392c7513a6227364fa403db11c2a9200487230',
+  hash: '2243aa0aacc8f08f13dd849ec523ffd8e54f86f83555d091cc16024bfc6ce521',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

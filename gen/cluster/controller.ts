@@ -24,6 +24,7 @@ import {
   pairs,
   put,
   size,
+  sortBy,
   subset,
   toSet,
   union,
@@ -49,8 +50,19 @@ import { foundActive } from '../cluster/agent-calls.ts'
 import { interruptsMonitors } from '../cluster/agent-order.ts'
 import { type AttributeValue, AttributeValueShape } from '../cluster/attribute-values.ts'
 import {
+  calendarOf,
+  datedParameters,
+  evaluatedAt,
+  isOutdatedAt,
+  timeAfter,
+  timeOfCompilation,
+  timedProtocol,
+  upcomingChanges,
+} from '../cluster/calendar.ts'
+import {
   type CleanupRequest,
   afterCleanup,
+  covers,
   inactiveAndManagedAgain,
   ownProbesDue,
   replacedAgents,
@@ -90,8 +102,12 @@ import {
   AttributesAreShape,
   type CancelRecurring,
   CancelRecurringShape,
+  type Carryover,
+  CarryoverShape,
   type CibWord,
   type Clock,
+  type ClockRead,
+  ClockReadShape,
   ClockShape,
   type Cluster,
   ClusterShape,
@@ -127,6 +143,10 @@ import {
   PlannedShape,
   type Proceed,
   ProceedShape,
+  type ProtocolAgreed,
+  ProtocolAgreedShape,
+  type ReadClock,
+  ReadClockShape,
   type Reconfigured,
   ReconfiguredShape,
   type RemoteFound,
@@ -149,6 +169,8 @@ import {
   ServingShape,
   type ShutdownEscalated,
   ShutdownEscalatedShape,
+  type ShutdownLock,
+  ShutdownLockShape,
   type Synchronized,
   SynchronizedShape,
   type TicketStopped,
@@ -246,6 +268,7 @@ import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
 import type { Directive } from '../cluster/remote-messages.ts'
 import { changesPromotionScores, hostsWithChanges, restartsUnderWay } from '../cluster/restarts.ts'
 import { rosterOf } from '../cluster/roster.ts'
+import { datedAt, expiredAt, expiriesOf, locksAfter, locksInForce, withLocks } from '../cluster/shutdown-locks.ts'
 import {
   type Deed,
   type Step,
@@ -276,7 +299,10 @@ import {
   withoutStartupFencing,
   withoutTicket,
 } from '../cluster/ticket-loss.ts'
+import { protocolVersion } from '../cluster/versions.ts'
 import type { Cib, History, Outcome } from '../policy/cib.ts'
+import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
+import type { Work_ } from '../policy/state.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
 import {
@@ -312,6 +338,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
  * - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
  * - `shutdown`: shuts a node down cleanly.
+ * - `time`: agrees on the time for date rules, and keeps the shutdown locks.
  * - `transition`: computes, executes and aborts transitions.
  *
  * A normal run:
@@ -347,7 +374,7 @@ const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = parti
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:67)
+ * (spec/cluster/controller.mu:68)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -355,6 +382,7 @@ export const ReleasedShape: RecordShape = { kind: 'record', name: 'Released', ta
 
 const enough$ = maker<Named>('kind')
 const escalation$ = maker<Named>('kind')
+const nextReading$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Place$ = maker<Place>('ring', 'index')
 const Replica$ = maker<Replica>('place', 'cluster')
@@ -374,6 +402,7 @@ const Reappeared$ = maker<Reappeared>('kind', 'node')
 const Retire$ = maker<Order>('kind')
 const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
+const TimeReached$ = maker<CibWord>('kind', 'ring', 'reading')
 const Report$ = maker<Report>(
   'quorate',
   'fresh',
@@ -401,6 +430,9 @@ const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin
 const ApplyCleanup$ = maker<Directive>('kind', 'cleanup', 'names')
 const Expecting$ = maker<Expecting>('kind', 'satellites', 'unclean', 'acting', 'wait', 'redefined')
 const Directed$ = maker<Directed>('kind', 'node', 'directive')
+const Carryover$ = maker<Carryover>('time', 'locks')
+const CarriedOver$ = maker<CibWord>('kind', 'ring', 'carryover')
+const ReadClock$ = maker<ReadClock>('kind')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
@@ -523,6 +555,15 @@ export interface ControllerState {
   readonly held: boolean
   /** Satellites in their grace period, without which transitions continue. */
   readonly unheard: SortedSet<NodeId>
+  /** The version of the controllers' protocol that this ring uses. */
+  readonly version: number
+  /** The cluster's time: the last reading that was delivered. */
+  readonly time: LocalTime | null
+  readonly locks: SortedMap<string, ShutdownLock>
+  /** What the members have brought to a new ring, until its status is built. */
+  readonly carried: SortedMap<NodeId, Carryover>
+  /** Transitions are suspended until `TimeReached`. */
+  readonly awaitingTime: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -535,6 +576,11 @@ const enough: Named = enough$({ kind: 'enough' })
 
 /** The shutdown timeout, like Pacemaker's `shutdown-escalation`. */
 const escalation: Named = escalation$({ kind: 'escalation' })
+
+/**
+ * The senior's next reading. It comes at least once a minute, since the clock may be set, or its zone's offset may change.
+ */
+const nextReading: Named = nextReading$({ kind: 'nextReading' })
 
 /** The state before `start`. */
 function fresh({ config, self }: ControllerGiven): ControllerState {
@@ -575,6 +621,11 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     remotes: emptyMap<number, NodeId>(),
     held: false,
     unheard: emptySet<NodeId>(),
+    version: protocolVersion,
+    time: null,
+    locks: emptyMap<string, ShutdownLock>(),
+    carried: emptyMap<NodeId, Carryover>(),
+    awaitingTime: false,
     armed: emptySet(),
   }
 }
@@ -618,6 +669,11 @@ function copy(state: ControllerState): Open<ControllerState> {
     remotes: state.remotes,
     held: state.held,
     unheard: state.unheard,
+    version: state.version,
+    time: state.time,
+    locks: state.locks,
+    carried: state.carried,
+    awaitingTime: state.awaitingTime,
     armed: state.armed,
   }
 }
@@ -698,6 +754,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.unheard = first.unheard
     settled = true
   }
+  if (phase !== 'Acting' && !same(state.awaitingTime, first.awaitingTime)) {
+    state.awaitingTime = first.awaitingTime
+    settled = true
+  }
   return settled
 }
 
@@ -719,7 +779,18 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Announced', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
       .with('Waiting', () => onlyFor(
         'word',
-        ['Brings', 'InDoubt', 'HasQuorum', 'Ran', 'Fenced', 'RebootReported', 'StillRunning', 'RebootOver', 'Lists'],
+        [
+          'Brings',
+          'CarriedOver',
+          'InDoubt',
+          'HasQuorum',
+          'Ran',
+          'Fenced',
+          'RebootReported',
+          'StillRunning',
+          'RebootOver',
+          'Lists',
+        ],
         'the message is for another machine, or its sender\'s report will cover it',
         (x, { body }) => onAnnouncedInWaiting(x, body as Announced),
       ))
@@ -766,135 +837,149 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
     .with('escalation', () => x => onEscalation(x))
     .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
+    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
+    .with('nextReading', () => x => onNextReading(x))
+    .with('ClockRead', () => (x, { body }) => onClockRead(x, body as ClockRead))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:184 */
+/** spec/cluster/controller.mu:185 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:185 */
+/** spec/cluster/controller.mu:186 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(177, probes)
+  state.inherited = x.wrote(204, probes)
 }
 
-/** spec/cluster/controller.mu:186 */
+/** spec/cluster/controller.mu:187 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(178, alter(state.replica, { cluster }))
+  state.replica = x.wrote(205, alter(state.replica, { cluster }))
 }
 
 /**
  * In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
- * (spec/cluster/controller/status-exchange.mu:20)
+ * (spec/cluster/controller/status-exchange.mu:21)
  */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(179, emptySet<NodeId>())
+  state.members = x.wrote(206, emptySet<NodeId>())
 }
 
-/** spec/cluster/controller/status-exchange.mu:25 */
+/** spec/cluster/controller/status-exchange.mu:26 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(180, installed)
-  state.members = x.wrote(181, all)
+  state.ring = x.wrote(207, installed)
+  state.members = x.wrote(208, all)
 }
 
 /**
  * Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
  * has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
- * (spec/cluster/controller/status-exchange.mu:40)
+ * (spec/cluster/controller/status-exchange.mu:42)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    182,
+    209,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
-  configureOfController(x, cluster, changed)
-  if (x.asked(183, size(satellitesOf(cluster)) === 0)) {
+  configureOfController(
+    x,
+    cluster,
+    union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
+  )
+  if (x.asked(210, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:46 */
+/** spec/cluster/controller/status-exchange.mu:48 */
 function onAllKnowSatellites(x: ControllerWork): void {
   sendStatusReport(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:96 */
+/** spec/cluster/controller/status-exchange.mu:99 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(184, now !== state.quorate)) return x.refuse(184) // the value is unchanged
-  state.quorate = x.wrote(185, now)
-  if (x.asked(186, has(keysOf(state.reports), self))) {
+  if (!x.asked(211, now !== state.quorate)) return x.refuse(211) // the value is unchanged
+  state.quorate = x.wrote(212, now)
+  if (x.asked(213, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:155 */
+/** spec/cluster/controller/status-exchange.mu:159 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    187,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:156:18'),
-  )) return x.refuse(187)
+    214,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:160:18'),
+  )) return x.refuse(214)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:191)
+ * (spec/cluster/controller.mu:192)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(188, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(189, put(state.reports, from2, report))
-        if (x.asked(190, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(215, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(216, put(state.reports, from2, report))
+        if (x.asked(217, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(191, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(218, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
       }
     }
+    if (msg.kind === 'CarriedOver') {
+      const { ring: theirs2, carryover } = msg
+      if (x.asked(219, same(theirs2, state.ring))) {
+        state.carried = x.wrote(220, put(state.carried, from2, carryover))
+        break matched
+      }
+    }
     if (msg.kind === 'InDoubt') {
-      const { ring: theirs2, resources } = msg
-      if (x.asked(192, same(theirs2, state.ring))) {
-        state.doubts = x.wrote(193, union(state.doubts, resources))
+      const { ring: theirs3, resources } = msg
+      if (x.asked(221, same(theirs3, state.ring))) {
+        state.doubts = x.wrote(222, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(194, has(keysOf(state.reports), from2))) {
+      if (x.asked(223, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          195,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '199:53'), { quorate: now })),
+          224,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '201:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(196, has(keysOf(state.reports), from2))) {
+      if (x.asked(225, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          197,
+          226,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '200:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '201:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '202:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '203:9').own, job, ending),
             }),
           ),
         )
@@ -903,18 +988,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(198, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(227, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          199,
+          228,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '206:9'), {
+            alter(valueAt(state.reports, from2, '208:9'), {
               absences: put(
-                valueAt(state.reports, from2, '206:9').absences,
+                valueAt(state.reports, from2, '208:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '206:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '208:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -922,23 +1007,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(200, from2 === self)) {
-          state.fenced = x.wrote(201, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(229, from2 === self)) {
+          state.fenced = x.wrote(230, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
-      const { ring: theirs3, node: node2 } = msg
-      if (x.asked(202, same(theirs3, state.ring))) {
+      const { ring: theirs4, node: node2 } = msg
+      if (x.asked(231, same(theirs4, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
-      const { ring: theirs4, fencer } = msg
-      if (x.asked(203, same(theirs4, state.ring))) {
-        if (x.asked(204, fencer === self)) {
+      const { ring: theirs5, fencer } = msg
+      if (x.asked(232, same(theirs5, state.ring))) {
+        if (x.asked(233, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -946,7 +1031,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(205, has(keysOf(state.reports), from2))) {
+      if (x.asked(234, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -965,7 +1050,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:220)
+ * (spec/cluster/controller.mu:222)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -977,14 +1062,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(206, done2)) {
+      if (x.asked(235, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(207, done3)) {
+      if (x.asked(236, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -996,10 +1081,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(208, has(keysOf(state.reports), from2))) {
+      if (x.asked(237, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          209,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '227:9'), { quorate: now })),
+          238,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '229:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1007,15 +1092,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(210, same(theirs, state.ring))) {
+      if (x.asked(239, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(211, same(theirs2, state.ring))) {
-        if (x.asked(212, fencer === self)) {
+      if (x.asked(240, same(theirs2, state.ring))) {
+        if (x.asked(241, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1023,27 +1108,34 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(213, has(keysOf(state.reports), from2))) {
+      if (x.asked(242, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(214, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(243, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        215,
+        244,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
       )
       break matched
     }
+    if (msg.kind === 'TimeReached') {
+      const { ring: theirs3, reading } = msg
+      if (x.asked(245, same(theirs3, state.ring))) {
+        reachTime(x, reading)
+        break matched
+      }
+    }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(216, false)
-      state.fresh = x.wrote(217, false)
+      state.waits = x.wrote(246, false)
+      state.fresh = x.wrote(247, false)
       break matched
     }
     {
@@ -1056,72 +1148,72 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:96)
+ * (spec/cluster/controller/results.mu:97)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    218,
+    248,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(218)
-  state.own = x.wrote(219, afterResult(x, state.own, job, ending))
+  )) return x.refuse(248)
+  state.own = x.wrote(249, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:112)
+ * (spec/cluster/controller/results.mu:113)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(220, done2 && action !== 'on')) {
-    state.fenced = x.wrote(221, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(250, done2 && action !== 'on')) {
+    state.fenced = x.wrote(251, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(222, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(252, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(223, has(state.rebooting, node) && has(state.members, node))) return x.refuse(223)
+  if (!x.asked(253, has(state.rebooting, node) && has(state.members, node))) return x.refuse(253)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(224, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(254, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(225, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(255, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:262)
+ * (spec/cluster/controller.mu:265)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(226, size(state.members) !== 0 && self === min(state.members, '263:36'))) return x.refuse(226)
+  if (!x.asked(256, size(state.members) !== 0 && self === min(state.members, '266:36'))) return x.refuse(256)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:266 */
+/** spec/cluster/controller.mu:269 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller/requests.mu:16 */
+/** spec/cluster/controller/requests.mu:17 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1136,25 +1228,25 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(227, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(257, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:22:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:23:9'),
         )
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(228, !has(online(x), node2))) {
+      if (x.asked(258, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(229, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(259, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1174,82 +1266,50 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(230, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(260, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:76 */
+/** spec/cluster/controller/requests.mu:78 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(231, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(261, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    232,
+    262,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(233, state.phase === 'Acting')) {
+  if (x.asked(263, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:82 */
+/** spec/cluster/controller/requests.mu:84 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(234, !same(written, state.attributes))) return x.refuse(234) // nothing has changed
+  if (!x.asked(264, !same(written, state.attributes))) return x.refuse(264) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(235, written)
+  state.attributes = x.wrote(265, written)
   // the first transition on this ring will use them
-  if (!x.asked(236, state.phase === 'Acting')) return x.refuse(236)
+  if (!x.asked(266, state.phase === 'Acting')) return x.refuse(266)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(237, completing)
+  state.restarting = x.wrote(267, completing)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/requests.mu:96 */
+/** spec/cluster/controller/requests.mu:98 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
-  const { state } = x
-  const before2 = state.replica.cluster.cib
-  configureOfController(x, cluster, changed)
-  // the configuration changes only while the controller acts
-  if (!x.asked(238, state.phase === 'Acting')) return x.refuse(238)
-  probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
-  for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
-    for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:103:31').unprobed,
-      j => has(changed, j.name) || !isConfigured(j, cluster.cib),
-    ).items) {
-      state.reports = x.wrote(
-        239,
-        put(
-          state.reports,
-          n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:104:9'), {
-            unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:104:32').unprobed,
-              setOf<Job>([job]),
-            ),
-          }),
-        ),
-      )
-      setHostHistory(
-        x,
-        h,
-        withOutdatedParameters(withPendingOperation(hostHistory(x, h), job), setOf<string>([job.name])),
-      )
-    }
-  }
-  probeInherited(x)
-  awaitSatellites(x, size(changed) !== 0)
-  afterEvent(x)
+  awaitTime(x, cluster.cib)
+  reconfigure(x, cluster, changed)
 }
 
 /**
@@ -1261,7 +1321,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    240,
+    268,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1282,9 +1342,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(241, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(269, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(242, true)
+  state.held = x.wrote(270, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1295,10 +1355,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(243, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(243)
+  if (!x.asked(271, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(271)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    244,
+    272,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1314,7 +1374,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      245,
+      273,
       hostOf(
         valueAt(
           state.steps,
@@ -1327,7 +1387,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(246, true)
+  state.held = x.wrote(274, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1338,11 +1398,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    247,
+    275,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    248,
+    276,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1366,19 +1426,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(249, state.held || !same(without2, state.unheard))) return x.refuse(249)
-  if (x.asked(250, !same(without2, state.unheard))) {
+  if (!x.asked(277, state.held || !same(without2, state.unheard))) return x.refuse(277)
+  if (x.asked(278, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(251, false)
-  state.unheard = x.wrote(252, without2)
+  state.held = x.wrote(279, false)
+  state.unheard = x.wrote(280, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(253, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(253) // the request is not a shutdown
+  if (!x.asked(281, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(281) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1391,7 +1451,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(254, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(282, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1404,63 +1464,121 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(255, id === shutdownBarrierId)) return x.refuse(255) // the answer is for the runtime
+  if (!x.asked(283, id === shutdownBarrierId)) return x.refuse(283) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster/controller/status-exchange.mu:31 */
+/** spec/cluster/controller/time.mu:44 */
+function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
+  const { state } = x
+  state.version = x.wrote(284, protocol)
+}
+
+/** spec/cluster/controller/time.mu:72 */
+function onNextReading(x: ControllerWork): void {
+  const { state } = x
+  if (x.asked(285, state.phase === 'Acting')) {
+    requestReading(x)
+  }
+}
+
+/** spec/cluster/controller/time.mu:76 */
+function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
+  const { self, state } = x
+  // the ring has changed since the request
+  if (!x.asked(286, state.phase === 'Acting' && self === senior(x))) return x.refuse(286)
+  const cib = state.replica.cluster.cib
+  const now = timeAfter(state.time, reading)
+  const dated = datedAt(state.locks, now.utc)
+  if (x.asked(
+    287,
+    state.awaitingTime ||
+      isOutdatedAt(cib, now) ||
+      !same(dated, state.locks) ||
+      size(expiredAt(cib, state.locks, now.utc)) !== 0,
+  )) {
+    x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
+  }
+  // nothing depends on the time
+  if (!x.asked(288, calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0)) return x.refuse(288)
+  const upcoming = union(
+    upcomingChanges(cib, now),
+    setOf<number>(expiriesOf(cib, dated).values.filter(t => t > now.utc)),
+  )
+  x.arm(
+    nextReading,
+    delay(
+      int(
+        int(
+          min(
+            union(upcoming, setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:86:43')])),
+            'spec/cluster/controller/time.mu:86:26',
+          ) -
+            reading.utc,
+          'spec/cluster/controller/time.mu:86:26',
+        ) *
+          1000,
+        'spec/cluster/controller/time.mu:86:25',
+      ),
+      'spec/cluster/controller/time.mu:86:5',
+    ),
+  )
+}
+
+/** spec/cluster/controller/status-exchange.mu:32 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
   state.reports = x.wrote(1, emptyMap<NodeId, Report>())
   state.doubts = x.wrote(2, emptySet<string>())
+  state.carried = x.wrote(3, emptyMap<NodeId, Carryover>())
   x.cancel(enough)
 }
 
 /**
  * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
  * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
- * (spec/cluster/controller/status-exchange.mu:50)
+ * (spec/cluster/controller/status-exchange.mu:52)
  */
 function sendStatusReport(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(3, size(state.members) !== 0)) return // the ring has ended
+  if (!x.asked(4, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
-  if (x.asked(4, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(5, state.ring.seq)
+  if (x.asked(5, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(6, state.ring.seq)
   }
   state.seen = x.wrote(
-    6,
+    7,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      7,
+      8,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:57:48')),
-              'spec/cluster/controller/status-exchange.mu:57:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:59:48')),
+              'spec/cluster/controller/status-exchange.mu:59:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(8, emptySet<NodeId>())
+  state.fenced = x.wrote(9, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:64:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:66:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
-        absenceOf(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:62:20'), get(state.asOf, n2) ?? 0),
+        absenceOf(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:64:20'), get(state.asOf, n2) ?? 0),
       ] as const
     ),
   )
@@ -1477,12 +1595,13 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(9, size(state.doubted) !== 0)) {
+  if (x.asked(10, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
     }))
   }
+  sendCarryover(x)
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report: mine }) }))
 }
 
@@ -1490,14 +1609,14 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:86)
+ * (spec/cluster/controller/status-exchange.mu:89)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(10, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(11, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(12, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    if (x.asked(11, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(12, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(13, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
@@ -1505,37 +1624,37 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:103)
+ * (spec/cluster/controller/status-exchange.mu:106)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(13, 'Acting')
+  x.become(14, 'Acting')
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(14, has(state.members, n))) {
+    if (x.asked(15, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:108:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:108:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:111:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:111:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:109:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:112:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:109:9',
+          'spec/cluster/controller/status-exchange.mu:112:9',
         ),
       })
     } else {
       state.seen = x.wrote(
-        15,
+        16,
         put(
           state.seen,
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:111:20',
+            'spec/cluster/controller/status-exchange.mu:114:20',
           ),
         ),
       )
@@ -1544,68 +1663,69 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:113:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:116:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:114:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:117:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:115:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:118:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:112:9',
+          'spec/cluster/controller/status-exchange.mu:115:9',
         ),
       })
     }
   }
-  state.asOf = x.wrote(16, state.seen)
-  state.doubted = x.wrote(17, state.doubts)
-  state.doubts = x.wrote(18, emptySet<string>())
+  state.asOf = x.wrote(17, state.seen)
+  state.doubted = x.wrote(18, state.doubts)
+  state.doubts = x.wrote(19, emptySet<string>())
   cib = alter(cib, {
-    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:122:16'),
+    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:125:16'),
   })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:124:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:127:51'),
     ),
   })
   state.replica = x.wrote(
-    19,
+    20,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   state.waits = x.wrote(
-    20,
+    21,
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(21, state.waits)) {
+  if (x.asked(22, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(22, false)
+    state.fresh = x.wrote(23, false)
   }
   state.reports = x.wrote(
-    23,
+    24,
     mapValues(state.reports, (r6, n2) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n2))),
   )
+  adoptCarryover(x)
   updateQuorum(x)
   afterEvent(x)
 }
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:147)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:151)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    24,
+    25,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(25, quorum(x))) {
+  if (x.asked(26, quorum(x))) {
     state.replica = x.wrote(
-      26,
+      27,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
@@ -1616,19 +1736,19 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:253) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:256) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    27,
+    28,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '254:56'), now),
-            '254:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '257:56'), now),
+            '257:5',
           ),
         }),
       }),
@@ -1644,9 +1764,9 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(28, has(keysOf(state.reports), from2))) {
+    if (x.asked(29, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        29,
+        30,
         put(
           state.reports,
           from2,
@@ -1664,7 +1784,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   } else {
     setHostHistory(x, h, afterResult(x, hostHistory(x, h), job, ending))
     state.replica = x.wrote(
-      30,
+      31,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -1677,21 +1797,21 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:28:52'))
     )
     finish(x, mine)
-    if (x.asked(31, size(mine) !== 0 && !failed(job, ending))) {
+    if (x.asked(32, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe)
     }
-    if (x.asked(32, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(33, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(33, from2 === self)) {
-        state.own = x.wrote(34, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      if (x.asked(34, from2 === self)) {
+        state.own = x.wrote(35, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
-    if (x.asked(35, job.task === 'demote' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable')) {
+    if (x.asked(36, job.task === 'demote' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable')) {
       abortTransition(x, 'a demotion has replaced a reload')
     }
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(36, job.task !== 'notify')) return
-    if (x.asked(37, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+    if (!x.asked(37, job.task !== 'notify')) return
+    if (x.asked(38, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
       abortTransition(x, 'an operation had an unexpected result')
     }
   }
@@ -1703,20 +1823,20 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
-  if (x.asked(38, job.task === 'migrate_to')) {
-    state.lasting = x.wrote(39, union(state.lasting, arrivals(state.steps, job)))
+  if (x.asked(39, job.task === 'migrate_to')) {
+    state.lasting = x.wrote(40, union(state.lasting, arrivals(state.steps, job)))
   }
-  if (!x.asked(40, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
+  if (!x.asked(41, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    41,
+    42,
     !pairs(state.steps).some(
       ([id, s]) => concerns(s, names) && (isReprobe(s) || !reprobe && has(keysOf(state.routes), id))
     ),
   )) return
-  if (x.asked(42, !state.stale)) {
-    state.doubted = x.wrote(43, without(state.doubted, names))
+  if (x.asked(43, !state.stale)) {
+    state.doubted = x.wrote(44, without(state.doubted, names))
   }
 }
 
@@ -1726,12 +1846,12 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(44, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(45, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(45, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(46, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:64:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    46,
+    47,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1745,30 +1865,34 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
       }),
     }),
   )
+  unlock(
+    x,
+    setOf<string>(pairs(state.locks).filter(([name2, lock]) => lock.node === node).map(([name2, lock]) => name2)),
+  )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(47, alive || size(over) === 0)) {
+  if (x.asked(48, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(48, node === self)) {
+  if (x.asked(49, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:84) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:85) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    49,
+    50,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:85:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:86:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:87:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:88:13')
   finish(
     x,
     setOf<number>(
@@ -1780,15 +1904,15 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   setHostHistory(x, h, withUnfencedMark(hostHistory(x, h)))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(50, node === self)) {
-    state.own = x.wrote(51, withUnfencedMark(state.own))
+  if (x.asked(51, node === self)) {
+    state.own = x.wrote(52, withUnfencedMark(state.own))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(52, node === self)) {
+  if (x.asked(53, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -1796,11 +1920,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(53, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(54, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    54,
+    55,
     put(
       state.reports,
       fencer,
@@ -1816,7 +1940,7 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:38)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:39)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
@@ -1829,23 +1953,24 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:43:30'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:44:30'),
     action,
   ), { delay: 0, barred: unusable })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:47 */
+/** spec/cluster/controller/requests.mu:48 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
-  if (x.asked(55, has(nodes, self))) {
-    state.own = x.wrote(56, afterCleanup(state.own, cleanup, names))
+  unlockRefreshed(x, cleanup, names)
+  if (x.asked(56, has(nodes, self))) {
+    state.own = x.wrote(57, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(57, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(58, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -1855,7 +1980,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:60)
+ * (spec/cluster/controller/requests.mu:62)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -1866,13 +1991,13 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:70)
+ * (spec/cluster/controller/requests.mu:72)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(58, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(59, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    59,
+    60,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -1881,13 +2006,54 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 }
 
 /**
+ * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
+ * (spec/cluster/controller/requests.mu:104)
+ */
+function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<string>): void {
+  const { state } = x
+  const before2 = state.replica.cluster.cib
+  const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
+  configureOfController(x, cluster, changed)
+  if (!x.asked(61, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
+  for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
+    for (const job of only(
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:112:31').unprobed,
+      j => has(changed, j.name) || !isConfigured(j, cluster.cib),
+    ).items) {
+      state.reports = x.wrote(
+        62,
+        put(
+          state.reports,
+          n,
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:9'), {
+            unprobed: without(
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:32').unprobed,
+              setOf<Job>([job]),
+            ),
+          }),
+        ),
+      )
+      setHostHistory(
+        x,
+        h,
+        withOutdatedParameters(withPendingOperation(hostHistory(x, h), job), setOf<string>([job.name])),
+      )
+    }
+  }
+  probeInherited(x)
+  awaitSatellites(x, size(changed) !== 0)
+  afterEvent(x)
+}
+
+/**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:114)
+ * (spec/cluster/controller/requests.mu:123)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(60, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(61, withStoppedInDoubt(state.own, names))
+  if (!x.asked(63, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(64, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -1895,12 +2061,12 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:123)
+ * (spec/cluster/controller/requests.mu:132)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(62, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(63, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(65, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(66, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -1909,54 +2075,54 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(64, has(keysOf(before2.hosts), n))) {
+    if (x.asked(67, has(keysOf(before2.hosts), n))) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:135:36'),
-        'spec/cluster/controller/requests.mu:135:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:144:36'),
+        'spec/cluster/controller/requests.mu:144:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:137:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:146:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:136:9',
+          'spec/cluster/controller/requests.mu:145:9',
         ),
       })
-    } else if (x.asked(65, has(keysOf(state.reports), n))) {
+    } else if (x.asked(68, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:141:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:141:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:150:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:150:48').own,
           ),
-          'spec/cluster/controller/requests.mu:141:9',
+          'spec/cluster/controller/requests.mu:150:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(66, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(69, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      67,
+      70,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:146:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:155:46')] as const
           ),
         ),
       ),
     )
-    state.index = x.wrote(68, indexOf(state.steps))
+    state.index = x.wrote(71, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.replica = x.wrote(69, alter(state.replica, { cluster: alter(given2, { cib }) }))
+  state.replica = x.wrote(72, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
 }
 
 /**
@@ -1967,13 +2133,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(70, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(73, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    71,
+    74,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(72, true)
+  state.held = x.wrote(75, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -1991,7 +2157,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(73, has(state.remotes, host))) {
+  if (x.asked(76, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
@@ -2008,48 +2174,155 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(74, node === self)) {
+    if (x.asked(77, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(75, node === self)) return // another node shuts down
-    state.own = x.wrote(76, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(78, node === self)) return // another node shuts down
+    state.own = x.wrote(79, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
 
+/** spec/cluster/controller/time.mu:46 */
+function sendCarryover(x: ControllerWork): void {
+  const { state } = x
+  // there is nothing that all members could read
+  if (!x.asked(80, state.version >= timedProtocol && (state.time !== null || size(state.locks) !== 0))) return
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: CarriedOver$({
+      kind: 'CarriedOver',
+      ring: state.ring,
+      carryover: Carryover$({ time: state.time, locks: state.locks }),
+    }),
+  }))
+}
+
+/** spec/cluster/controller/time.mu:51 */
+function adoptCarryover(x: ControllerWork): void {
+  const { state } = x
+  const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
+  state.time = x.wrote(81, adopted.time)
+  state.locks = x.wrote(82, adopted.locks)
+  state.carried = x.wrote(83, emptyMap<NodeId, Carryover>())
+  state.replica = x.wrote(
+    84,
+    alter(state.replica, {
+      cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
+    }),
+  )
+  awaitTime(x, state.replica.cluster.cib)
+}
+
+/** `cib` is, or is about to become, the configuration. (spec/cluster/controller/time.mu:63) */
+function awaitTime(x: ControllerWork, cib: Cib): void {
+  const { state } = x
+  // nothing depends on the time
+  if (!x.asked(85, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(86, calendarOf(cib) !== null)
+  requestReading(x)
+}
+
+/** spec/cluster/controller/time.mu:69 */
+function requestReading(x: ControllerWork): void {
+  const { self } = x
+  if (x.asked(87, self === senior(x))) {
+    x.emit(ReadClock$({ kind: 'ReadClock' }))
+  }
+}
+
+/**
+ * A rule that changes its truth has the effects of a change of the configuration.
+ * (spec/cluster/controller/time.mu:90)
+ */
+function reachTime(x: ControllerWork, reading: LocalTime): void {
+  const { state } = x
+  const now = timeAfter(state.time, reading)
+  state.time = x.wrote(88, now)
+  state.awaitingTime = x.wrote(89, false)
+  state.locks = x.wrote(90, datedAt(state.locks, now.utc))
+  unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
+  if (x.asked(91, isOutdatedAt(state.replica.cluster.cib, now))) {
+    reconfigure(x, state.replica.cluster, emptySet<string>())
+  }
+}
+
+/**
+ * Records the locks of a new transition. If it still had a lock that has now ended, another transition must follow.
+ * (spec/cluster/controller/time.mu:102)
+ */
+function recordLocks(x: ControllerWork, work: Work_): void {
+  const { state } = x
+  if (!x.asked(92, state.version >= timedProtocol)) return // a member of an earlier version would not keep the lock
+  const kept = locksAfter(work, state.replica.cluster.hosts, state.locks)
+  if (x.asked(93, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
+    state.partial = x.wrote(94, true)
+  }
+  state.locks = x.wrote(95, kept)
+  if (x.asked(96, state.locks.values.some(lock => lock.since === null))) {
+    requestReading(x)
+  }
+}
+
+/** spec/cluster/controller/time.mu:110 */
+function unlock(x: ControllerWork, names: SortedSet<string>): void {
+  const { state } = x
+  if (!x.asked(97, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(98, dropKeys(state.locks, names))
+  abortTransition(x, 'a shutdown lock has ended')
+}
+
+/**
+ * As with `crm_resource --refresh`, a node that is offline has to be named.
+ * (spec/cluster/controller/time.mu:117)
+ */
+function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
+  const { self, state } = x
+  if (!x.asked(99, cleanup.refresh && size(state.locks) !== 0)) return // no lock is refreshed
+  const nodes = cleanup.node === null ? online(x) : setOf<NodeId>([cleanup.node ?? self])
+  unlock(
+    x,
+    setOf<string>(
+      pairs(state.locks).filter(([name2, lock]) => covers(names, name2) && has(nodes, lock.node)).map(
+        ([name2, lock]) => name2
+      ),
+    ),
+  )
+}
+
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:32)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:33)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(77, true)
-  state.restarting = x.wrote(78, emptySet<number>())
+  state.stale = x.wrote(100, true)
+  state.restarting = x.wrote(101, emptySet<number>())
 }
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:38)
+ * (spec/cluster/controller/transition.mu:39)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    79,
+    102,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:39:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:40:28'),
       }),
     }),
   )
   advance(x)
-  if (x.asked(80, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+  if (x.asked(103, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(81, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(104, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   x.emit(RosterIs$({
@@ -2064,37 +2337,38 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:55)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:56)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(82, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(83, state.stale)) {
+  if (!x.asked(105, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(106, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(84, !state.held)) return // satellites have yet to report
-  if (x.asked(85, state.stale && !underWay(x))) {
+  if (!x.asked(107, !state.held)) return // satellites have yet to report
+  if (!x.asked(108, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(109, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(86, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(110, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(87, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:61:5')
+  for (let turn = 0; x.asked(111, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:63:5')
     computeTransition(x)
   }
-  if (x.asked(88, state.stale)) {
-    state.due = x.wrote(89, emptySet<number>())
-    state.backlog = x.wrote(90, emptyMap<number, List<number>>())
+  if (x.asked(112, state.stale)) {
+    state.due = x.wrote(113, emptySet<number>())
+    state.backlog = x.wrote(114, emptyMap<number, List<number>>())
   }
-  if (!x.asked(91, !state.stale)) return // actions are in flight
+  if (!x.asked(115, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(92, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:69:5')
+  for (let turn2 = 0; x.asked(116, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:71:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2107,7 +2381,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:74:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:76:39')),
         ] as const
       ),
     ),
@@ -2116,7 +2390,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:87)
+ * (spec/cluster/controller/transition.mu:89)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2125,13 +2399,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(93, emptySet<number>())
+  state.due = x.wrote(117, emptySet<number>())
   if (x.asked(
-    94,
+    118,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:90:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:92:71').begun
       ),
   )) {
     return next
@@ -2139,14 +2413,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:99) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:101) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:100:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:102:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(95, isFull(x, h))) {
-        state.backlog = x.wrote(96, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(119, isFull(x, h))) {
+        state.backlog = x.wrote(120, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2157,54 +2431,54 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:107) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:109) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:108:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:109:54'))
-  for (let turn = 0; x.asked(97, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:109:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:110:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:111:54'))
+  for (let turn = 0; x.asked(121, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:111:5')
     if (x.asked(
-      98,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:111:10')) &&
+      122,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:113:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:111:41'),
-          'spec/cluster/controller/transition.mu:111:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:113:41'),
+          'spec/cluster/controller/transition.mu:113:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:111:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:113:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    99,
+    123,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:118) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:120) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
-    state.due = x.wrote(100, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(124, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      101,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:121:39')),
+      125,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:123:39')),
     )
-    state.steps = x.wrote(102, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(126, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:134)
+ * (spec/cluster/controller/transition.mu:136)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(103, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:135:5')
+  for (let turn = 0; x.asked(127, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:137:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2213,7 +2487,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:142)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:144)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -2224,7 +2498,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:147:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:149:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -2235,12 +2509,12 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:155)
+ * (spec/cluster/controller/transition.mu:157)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(104, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(105, requests)
+  if (!x.asked(128, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(129, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2248,12 +2522,12 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:179)
+ * (spec/cluster/controller/transition.mu:181)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
   const urgent = underWay(x) || state.waits
-  const cluster = withTransientAttributes(state.replica.cluster, state.attributes)
+  const cluster = withLocks(withTransientAttributes(state.replica.cluster, state.attributes), state.locks)
   const away = toSet(valuesOf(keepKeys(cluster.hosts, state.unheard)))
   const cib = schedulerInput(x, urgent ? cluster.cib : withoutCleanedUp(cluster.cib), away)
   const assumed = assumingPromoted(cib)
@@ -2267,149 +2541,155 @@ function computeTransition(x: ControllerWork): void {
       clearFailCount(x, h, name2)
     } else {}
   }
-  if (!x.asked(106, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
+  if (!x.asked(130, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
   const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work)
   // nothing is urgent, so the aborted transition keeps its notifications
   if (!x.asked(
-    107,
+    131,
     !urgent || state.waits || pairs(next).some(([id, s2]) => id >= 0 && !same(s2.deed, Passes$({ kind: 'Passes' }))),
   )) return
-  state.stale = x.wrote(108, false)
-  state.restarting = x.wrote(109, emptySet<number>())
-  state.steps = x.wrote(110, next)
-  if (x.asked(111, state.waits)) {
-    state.steps = x.wrote(112, withoutStartupFencing(state.steps, cib))
+  state.stale = x.wrote(132, false)
+  state.restarting = x.wrote(133, emptySet<number>())
+  state.steps = x.wrote(134, next)
+  if (x.asked(135, state.waits)) {
+    state.steps = x.wrote(136, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(113, size(away) !== 0)) {
-    state.steps = x.wrote(114, independentOf(state.steps, transition.work, away))
+  if (x.asked(137, size(away) !== 0)) {
+    state.steps = x.wrote(138, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(115, !urgent)) {
-    state.steps = x.wrote(116, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+  if (x.asked(139, !urgent)) {
+    state.steps = x.wrote(140, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
   }
-  state.partial = x.wrote(117, urgent || size(state.steps) < count)
+  state.partial = x.wrote(141, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s3 => s3.action)),
     setOf<number>(pairs(state.steps).filter(([id2, s4]) => id2 >= 0).map(([id2, s4]) => s4.action)),
   )
-  if (x.asked(118, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(119, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(142, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(143, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(120, !state.partial)) {
-    state.steps = x.wrote(121, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(144, !state.partial)) {
+    state.steps = x.wrote(145, withReprobes(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(122, !urgent)) {
-    state.steps = x.wrote(123, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  if (x.asked(146, !urgent)) {
+    state.steps = x.wrote(147, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(124, !urgent)) {
-    state.steps = x.wrote(125, withTargetsPrepared(state.steps, transition.work))
+  if (x.asked(148, !urgent)) {
+    state.steps = x.wrote(149, withTargetsPrepared(state.steps, transition.work))
   }
-  state.exposed = x.wrote(126, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(127, indexOf(state.steps))
-  state.due = x.wrote(128, keysOf(state.steps))
-  state.backlog = x.wrote(129, emptyMap<number, List<number>>())
-  state.routes = x.wrote(130, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(131, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(150, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(151, indexOf(state.steps))
+  state.due = x.wrote(152, keysOf(state.steps))
+  state.backlog = x.wrote(153, emptyMap<number, List<number>>())
+  state.routes = x.wrote(154, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(155, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    132,
+    156,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(133, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(134, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:217:10') && !done2)) {
+    state.vacant = x.wrote(157, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(158, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:219:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(135, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(136, true)
+  if (x.asked(159, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(160, true)
   }
-  if (x.asked(137, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(138, true)
+  if (x.asked(161, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(162, true)
   }
-  if (x.asked(139, state.steps.values.some(s5 => revealsPromotionScore(s5.deed, cib)))) {
-    state.partial = x.wrote(140, true)
+  if (x.asked(163, state.steps.values.some(s5 => revealsPromotionScore(s5.deed, cib)))) {
+    state.partial = x.wrote(164, true)
+  }
+  if (x.asked(165, !urgent)) {
+    recordLocks(x, transition.work)
   }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(141, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(142, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(166, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(167, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(143, barredOn(transition.work, h2))
+    state.barred = x.wrote(168, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:258)
+ * (spec/cluster/controller/transition.mu:261)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:260:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:263:45').action
+  if (x.asked(169, job.task === 'start' && has(state.locks, job.name))) {
+    state.locks = x.wrote(170, dropKeys(state.locks, setOf<string>([job.name])))
+  }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(144, has(state.remotes, h))) {
+  if (x.asked(171, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(145, route !== null)) {
-    state.doubted = x.wrote(146, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(172, route !== null)) {
+    state.doubted = x.wrote(173, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(147, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(174, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        148,
+        175,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:269:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:273:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(149, h === place(x))) return // another node runs it
-  state.own = x.wrote(150, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(151, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(176, h === place(x))) return // another node runs it
+  state.own = x.wrote(177, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(178, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:280)
+ * (spec/cluster/controller/transition.mu:284)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:281:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:285:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:283:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:287:59'))
         : false,
   )
-  if (x.asked(152, hostOf(step) === null || unreachable)) {
+  if (x.asked(179, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(153, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(180, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      154,
+      181,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:290:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:294:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(155, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(182, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2422,15 +2702,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(156, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(157, withoutMonitor(state.own, job2))
+      if (!x.asked(183, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(184, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(158, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(159, true)
+      if (x.asked(185, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(186, true)
       }
       clearFailCount(x, h3, name2)
       break matched
@@ -2439,17 +2719,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(160, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(161, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(162, true)
+      if (!x.asked(187, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(188, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(189, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(163, state.exposed)) {
-        if (x.asked(164, h5 === place(x))) {
+      if (x.asked(190, state.exposed)) {
+        if (x.asked(191, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2459,23 +2739,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        165,
+        192,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:322:52')),
-                'spec/cluster/controller/transition.mu:322:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:326:52')),
+                'spec/cluster/controller/transition.mu:326:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(166, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(167, true)
+      if (!x.asked(193, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(194, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2487,46 +2767,46 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:333 */
+/** spec/cluster/controller/transition.mu:337 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(168, host === place(x))) {
-    state.own = x.wrote(169, withFailuresCleared(state.own, name2))
+  if (x.asked(195, host === place(x))) {
+    state.own = x.wrote(196, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:338 */
+/** spec/cluster/controller/transition.mu:342 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(170, host === place(x))) {
-    state.own = x.wrote(171, withoutHistory(state.own, name2))
+  if (x.asked(197, host === place(x))) {
+    state.own = x.wrote(198, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:346)
+ * (spec/cluster/controller/transition.mu:350)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(172, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(173, true)
+  if (x.asked(199, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(200, true)
   }
   // no monitor is pending
-  if (!x.asked(174, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(201, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(175, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(202, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(176, true)
+          state.partial = x.wrote(203, true)
           break matched
         }
       }
@@ -2537,19 +2817,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:165) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:166) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:167) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:168) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:169)
+ * (spec/cluster/controller.mu:170)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -2561,24 +2841,24 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:178) */
+/** The cluster properties. (spec/cluster/controller.mu:179) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:180) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:181) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:182 */
+/** spec/cluster/controller.mu:183 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:136)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:140)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -2590,14 +2870,14 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:251) */
+/** A host's history in the replica. (spec/cluster/controller.mu:254) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '251:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '254:58'))
 }
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:104)
+ * (spec/cluster/controller/results.mu:105)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -2632,9 +2912,27 @@ function patience(x: ControllerReading): number {
   )
 }
 
+/** spec/cluster/controller/time.mu:38 */
+function senior({ self, state }: ControllerReading): NodeId {
+  return first(
+    new List<NodeId>(
+      sortBy(
+        keysOf(state.reports).items,
+        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:38:58').since, n],
+      ),
+    ),
+  ) ??
+    self
+}
+
+/** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu:40) */
+function atClusterTime({ state }: ControllerReading, cib: Cib): Cib {
+  return evaluatedAt(cib, state.time ?? timeOfCompilation)
+}
+
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:51)
+ * (spec/cluster/controller/transition.mu:52)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -2642,7 +2940,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:78)
+ * (spec/cluster/controller/transition.mu:80)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -2653,18 +2951,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:96 */
+/** spec/cluster/controller/transition.mu:98 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:126 */
+/** spec/cluster/controller/transition.mu:128 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:130:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:130:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -2672,7 +2970,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:162)
+ * (spec/cluster/controller/transition.mu:164)
  */
 function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
@@ -2682,14 +2980,14 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:169:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:171:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:170:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:172:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:168:7',
+        'spec/cluster/controller/transition.mu:170:7',
       ),
     })
   }
@@ -2698,7 +2996,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:237)
+ * (spec/cluster/controller/transition.mu:240)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -2708,16 +3006,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:241 */
+/** spec/cluster/controller/transition.mu:244 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:243:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:246:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:246:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:249:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -2725,7 +3023,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:252)
+ * (spec/cluster/controller/transition.mu:255)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -2753,262 +3051,295 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 51, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 4 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 5 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 79, column: 8, text: 'doubted != {}' },
-  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 88, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 89, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 90, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 104, column: 5, text: 'become Acting', field: 'phase' },
-  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 107, column: 10, text: 'n in members' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 111, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 120, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 125, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 127, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 8, text: 'awaitingNodes' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 148, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 25 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 8, text: 'quorum()' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 27 */ { kind: 'assign', file, line: 254, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 28 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 20, column: 18, text: 'from in keys(reports)' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 21, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 25, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 30, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 34, column: 14, text: 'from == self' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 34, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 35 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
-  /* 36 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 40, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 42, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 52, column: 8, text: 'job.task == "migrate_to"' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 52, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
-  /* 40 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 53, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 55, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 57, column: 8, text: 'not aborted' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 57, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 62, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 45 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 63, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 70, column: 8, text: 'alive or over == {}' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 77, column: 8, text: 'node == self' },
-  /* 49 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 85, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'node == self' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 92, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 50, column: 8, text: 'self in nodes' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 50, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 53, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 71, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 72, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 115, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 116, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 124, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 134, column: 10, text: 'n in keys(before.hosts)' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 140, column: 17, text: 'n in keys(reports)' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 145, column: 8, text: 'given.hosts != before.hosts' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 146, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 147, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 150, column: 5, text: 'replica.cluster := given with { cib: cib }', field: 'replica' },
-  /* 70 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 33, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 34, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 39, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 80 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 42, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 81 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 46, column: 8, text: 'remotes != {} and idle()' },
-  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 56, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'aborted' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 58, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 59, column: 8, text: 'aborted and not underWay()' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 87 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 61, column: 11, text: 'aborted and not underWay()' },
-  /* 88 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 62, column: 8, text: 'aborted' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 63, column: 7, text: 'due := {}', field: 'due' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 64, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 66, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 92 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 69, column: 11, text: 'next != []' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 89, column: 5, text: 'due := {}', field: 'due' },
-  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 90, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 95 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 101, column: 21, text: 'isFull(h)' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 101, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 97 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 109, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 98 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 111, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 114, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 121, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 103 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 135, column: 11, text: 'unblockedLasting() != {}' },
-  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 156, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 157, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 191, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
-  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 193, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 195, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 196, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 110 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'steps := next', field: 'steps' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 198, column: 8, text: 'awaitingNodes' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 199, column: 8, text: 'away != {}' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'not urgent' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 204, column: 8, text: 'doubted != {}' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 205, column: 8, text: 'not partial' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 205, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 206, column: 8, text: 'not urgent' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 124 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 8, text: 'not urgent' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 207, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 217, column: 10, text: 'vacant[ticket] and not done' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 219, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 219, column: 44, text: 'partial := true', field: 'partial' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 220, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 43, text: 'partial := true', field: 'partial' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 8, text: 'exists _, s in steps: revealsPromotionScore(s.command, cib)' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 70, text: 'partial := true', field: 'partial' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 12, text: 'remotes != {}' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 8, text: 'h in remotes' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'route != None' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 149 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 272, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 274, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 286, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 153 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 288, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 290, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 291, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 298, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 74, text: 'partial := true', field: 'partial' },
-  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 310, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 69, text: 'partial := true', field: 'partial' },
-  /* 163 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 317, column: 29, text: 'exposed' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 43, text: 'Some(h) == place()' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 166 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 324, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 325, column: 9, text: 'released := true', field: 'released' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'Some(host) == place()' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 336, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 341, column: 8, text: 'Some(host) == place()' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 349, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 349, column: 42, text: 'partial := true', field: 'partial' },
-  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 350, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 175 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 352, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 354, column: 9, text: 'partial := true', field: 'partial' },
-  /* 177 */ { kind: 'assign', file, line: 185, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 178 */ { kind: 'assign', file, line: 186, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 22, column: 5, text: 'members := {}', field: 'members' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'members := all', field: 'members' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 98, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'self in keys(reports)' },
-  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 188 */ { kind: 'where', file, line: 193, column: 41, text: 'theirs == ring and from in members' },
-  /* 189 */ { kind: 'assign', file, line: 194, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 190 */ { kind: 'if', file, line: 195, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 191 */ { kind: 'if', file, line: 196, column: 12, text: 'members subset keys(reports)' },
-  /* 192 */ { kind: 'where', file, line: 198, column: 40, text: 'theirs == ring' },
-  /* 193 */ { kind: 'assign', file, line: 198, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 194 */ { kind: 'where', file, line: 199, column: 28, text: 'from in keys(reports)' },
-  /* 195 */ { kind: 'assign', file, line: 199, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 196 */ { kind: 'where', file, line: 200, column: 42, text: 'from in keys(reports)' },
-  /* 197 */ { kind: 'assign', file, line: 200, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 198 */ { kind: 'where', file, line: 205, column: 35, text: 'done and from in keys(reports)' },
-  /* 199 */ { kind: 'assign', file, line: 206, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 200 */ { kind: 'if', file, line: 207, column: 12, text: 'from == self' },
-  /* 201 */ { kind: 'assign', file, line: 207, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 202 */ { kind: 'where', file, line: 209, column: 42, text: 'theirs == ring' },
-  /* 203 */ { kind: 'where', file, line: 210, column: 42, text: 'theirs == ring' },
-  /* 204 */ { kind: 'if', file, line: 210, column: 63, text: 'fencer == self' },
-  /* 205 */ { kind: 'where', file, line: 213, column: 30, text: 'from in keys(reports)' },
-  /* 206 */ { kind: 'where', file, line: 223, column: 35, text: 'done' },
-  /* 207 */ { kind: 'where', file, line: 224, column: 34, text: 'done' },
-  /* 208 */ { kind: 'where', file, line: 226, column: 28, text: 'from in keys(reports)' },
-  /* 209 */ { kind: 'assign', file, line: 227, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 210 */ { kind: 'where', file, line: 230, column: 42, text: 'theirs == ring' },
-  /* 211 */ { kind: 'where', file, line: 231, column: 42, text: 'theirs == ring' },
-  /* 212 */ { kind: 'if', file, line: 231, column: 63, text: 'fencer == self' },
-  /* 213 */ { kind: 'where', file, line: 234, column: 30, text: 'from in keys(reports)' },
-  /* 214 */ { kind: 'if', file, line: 236, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 215 */ { kind: 'assign', file, line: 239, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 216 */ { kind: 'assign', file, line: 242, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 217 */ { kind: 'assign', file, line: 243, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 97, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 99, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'done and action != "on"' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 226 */ { kind: 'when', file, line: 263, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 227 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 20, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 228 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 24, column: 33, text: 'node not in online()' },
-  /* 229 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 31, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 77, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 78, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'phase == Acting' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 83, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 236 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 86, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 99, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 104, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 242 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 243 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 245 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 255 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 35, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 36, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 4 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 8, text: 'doubted != {}' },
+  /* 11 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 91, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 92, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 93, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 107, column: 5, text: 'become Acting', field: 'phase' },
+  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 110, column: 10, text: 'n in members' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 114, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 8, text: 'awaitingNodes' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 28 */ { kind: 'assign', file, line: 257, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 20, column: 18, text: 'from in keys(reports)' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 21, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 25, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 30, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 34, column: 14, text: 'from == self' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 34, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
+  /* 37 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 40, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 42, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 52, column: 8, text: 'job.task == "migrate_to"' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 52, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 53, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 55, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 57, column: 8, text: 'not aborted' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 57, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 62, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 63, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 71, column: 8, text: 'alive or over == {}' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 78, column: 8, text: 'node == self' },
+  /* 50 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 86, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 93, column: 8, text: 'node == self' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 8, text: 'self in nodes' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 52, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 55, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 59 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 73, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 61 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 108, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 113, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 124, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 133, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 134, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 143, column: 10, text: 'n in keys(before.hosts)' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 149, column: 17, text: 'n in keys(reports)' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 154, column: 8, text: 'given.hosts != before.hosts' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 159, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 47, column: 10, text: 'version >= timedProtocol and (time != None or locks != {})', reason: 'there is nothing that all members could read' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 85 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 64, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 65, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 70, column: 8, text: 'self == senior()' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 92, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 96, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 92 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 103, column: 10, text: 'version >= timedProtocol', reason: 'a member of an earlier version would not keep the lock' },
+  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 105, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 105, column: 75, text: 'partial := true', field: 'partial' },
+  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 106, column: 5, text: 'locks := kept', field: 'locks' },
+  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 107, column: 8, text: 'exists _, lock in locks: lock.since == None' },
+  /* 97 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 111, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 112, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 99 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 118, column: 10, text: 'cleanup.refresh and locks != {}', reason: 'no lock is refreshed' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 34, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 35, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 40, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'remotes != {} and idle()' },
+  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 57, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 106 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'aborted' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 59, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 108 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 60, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 61, column: 8, text: 'aborted and not underWay()' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 62, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 111 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 63, column: 11, text: 'aborted and not underWay()' },
+  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 64, column: 8, text: 'aborted' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 7, text: 'due := {}', field: 'due' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 68, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 116 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 71, column: 11, text: 'next != []' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 5, text: 'due := {}', field: 'due' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 92, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 119 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 103, column: 21, text: 'isFull(h)' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 103, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 121 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 111, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 116, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 123, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 124, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 127 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 137, column: 11, text: 'unblockedLasting() != {}' },
+  /* 128 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 158, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 159, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 193, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
+  /* 131 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 195, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 5, text: 'steps := next', field: 'steps' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'awaitingNodes' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'away != {}' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'not urgent' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 206, column: 8, text: 'doubted != {}' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 8, text: 'not partial' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 207, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'not urgent' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'not urgent' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 219, column: 10, text: 'vacant[ticket] and not done' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 44, text: 'partial := true', field: 'partial' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 222, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 43, text: 'partial := true', field: 'partial' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 8, text: 'exists _, s in steps: revealsPromotionScore(s.command, cib)' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 70, text: 'partial := true', field: 'partial' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'not urgent' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 12, text: 'remotes != {}' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 264, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 8, text: 'h in remotes' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 270, column: 8, text: 'route != None' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 176 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 295, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 308, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 74, text: 'partial := true', field: 'partial' },
+  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 314, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 69, text: 'partial := true', field: 'partial' },
+  /* 190 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 321, column: 29, text: 'exposed' },
+  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 43, text: 'Some(h) == place()' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'released := true', field: 'released' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 340, column: 8, text: 'Some(host) == place()' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 345, column: 8, text: 'Some(host) == place()' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 345, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 353, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 42, text: 'partial := true', field: 'partial' },
+  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 354, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 202 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 356, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 358, column: 9, text: 'partial := true', field: 'partial' },
+  /* 204 */ { kind: 'assign', file, line: 186, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 205 */ { kind: 'assign', file, line: 187, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
+  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 215 */ { kind: 'where', file, line: 194, column: 41, text: 'theirs == ring and from in members' },
+  /* 216 */ { kind: 'assign', file, line: 195, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 217 */ { kind: 'if', file, line: 196, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 218 */ { kind: 'if', file, line: 197, column: 12, text: 'members subset keys(reports)' },
+  /* 219 */ { kind: 'where', file, line: 199, column: 44, text: 'theirs == ring' },
+  /* 220 */ { kind: 'assign', file, line: 199, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 221 */ { kind: 'where', file, line: 200, column: 40, text: 'theirs == ring' },
+  /* 222 */ { kind: 'assign', file, line: 200, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 223 */ { kind: 'where', file, line: 201, column: 28, text: 'from in keys(reports)' },
+  /* 224 */ { kind: 'assign', file, line: 201, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 225 */ { kind: 'where', file, line: 202, column: 42, text: 'from in keys(reports)' },
+  /* 226 */ { kind: 'assign', file, line: 202, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 227 */ { kind: 'where', file, line: 207, column: 35, text: 'done and from in keys(reports)' },
+  /* 228 */ { kind: 'assign', file, line: 208, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 229 */ { kind: 'if', file, line: 209, column: 12, text: 'from == self' },
+  /* 230 */ { kind: 'assign', file, line: 209, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 231 */ { kind: 'where', file, line: 211, column: 42, text: 'theirs == ring' },
+  /* 232 */ { kind: 'where', file, line: 212, column: 42, text: 'theirs == ring' },
+  /* 233 */ { kind: 'if', file, line: 212, column: 63, text: 'fencer == self' },
+  /* 234 */ { kind: 'where', file, line: 215, column: 30, text: 'from in keys(reports)' },
+  /* 235 */ { kind: 'where', file, line: 225, column: 35, text: 'done' },
+  /* 236 */ { kind: 'where', file, line: 226, column: 34, text: 'done' },
+  /* 237 */ { kind: 'where', file, line: 228, column: 28, text: 'from in keys(reports)' },
+  /* 238 */ { kind: 'assign', file, line: 229, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 239 */ { kind: 'where', file, line: 232, column: 42, text: 'theirs == ring' },
+  /* 240 */ { kind: 'where', file, line: 233, column: 42, text: 'theirs == ring' },
+  /* 241 */ { kind: 'if', file, line: 233, column: 63, text: 'fencer == self' },
+  /* 242 */ { kind: 'where', file, line: 236, column: 30, text: 'from in keys(reports)' },
+  /* 243 */ { kind: 'if', file, line: 238, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 244 */ { kind: 'assign', file, line: 241, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 245 */ { kind: 'where', file, line: 243, column: 42, text: 'theirs == ring' },
+  /* 246 */ { kind: 'assign', file, line: 245, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 247 */ { kind: 'assign', file, line: 246, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 248 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 98, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 100, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 114, column: 8, text: 'done and action != "on"' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 256 */ { kind: 'when', file, line: 266, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 257 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 258 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
+  /* 259 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
+  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 266 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 44, column: 33, text: 'version := protocol', field: 'version' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 73, column: 8, text: 'phase == Acting' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 77, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 81, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 84, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3086,13 +3417,18 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     },
     { name: 'held', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'unheard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
+    { name: 'version', shape: { kind: 'int' }, durable: false },
+    { name: 'time', shape: { kind: 'option', of: LocalTimeShape }, durable: false },
+    { name: 'locks', shape: { kind: 'map', key: { kind: 'text' }, of: ShutdownLockShape }, durable: false },
+    { name: 'carried', shape: { kind: 'map', key: { kind: 'node' }, of: CarryoverShape }, durable: false },
+    { name: 'awaitingTime', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
   ],
   fresh,
   react,
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:69 */
+/** spec/cluster/controller.mu:70 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -3120,7 +3456,9 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | RemoteRetires
     | Proceed
     | Ask
-    | Answer,
+    | Answer
+    | ProtocolAgreed
+    | ClockRead,
   emits: Announce
     | Execute
     | Serving
@@ -3129,6 +3467,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | FencingOrdered
     | Expecting
     | Directed
+    | ReadClock
     | RemotesSettled
     | RosterIs
     | FencingNeeded
@@ -3147,13 +3486,14 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'b8773b79f52a3ea8b03dea77058eeedeeb79e5e1f4a6e36d0e7194b1316b7b38',
+  hash: 'bfde989a47daa9aba75041772a6fb2c1483a67a8e50d30356b4ab0073a657fa4',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
   timers: [
     { kind: 'record', name: 'enough', tag: true, fields: [] },
     { kind: 'record', name: 'escalation', tag: true, fields: [] },
+    { kind: 'record', name: 'nextReading', tag: true, fields: [] },
   ],
   receives: [],
   hears: [
@@ -3184,6 +3524,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     ProceedShape,
     AskShape,
     AnswerShape,
+    ProtocolAgreedShape,
+    ClockReadShape,
   ],
   sends: [],
   emits: [
@@ -3195,6 +3537,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     FencingOrderedShape,
     ExpectingShape,
     DirectedShape,
+    ReadClockShape,
     RemotesSettledShape,
     RosterIsShape,
     FencingNeededShape,

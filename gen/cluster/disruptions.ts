@@ -812,7 +812,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '1aee52d5a813ad591129aeb2b7150ae94cce54b7d2f1198f75cec081fdf07465',
+  hash: 'a46fab09f06b5a20d4a3045a297f2f65eba6351ce693c78554156612cb6f4751',
   config: settings.fields,
   phases: [],
   state: rules.state,

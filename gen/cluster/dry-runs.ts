@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'b45a12d432b780add4211f19c13f80f929d9ea7d0a2b9957b77a64411170a599',
+  hash: '6fd68572f7a061b62972d23ba92f8ffec0d461349c42987b1dcadd007d8fe522',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '48f51e654362f69bbcf36797f74f096359a3459bdd92fb205cbeac690813f6c2',
+  hash: '4d37124d6f3bfbc607b8a6e297b6ddfd7b836e26869b0a806fce84e89482dd0c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '7897dcb5f278327f19ad96de38c3976300510ba570c1651859c8ef37d08cd0be',
+  hash: '38a4210277e2ada15112dac4401337efd640fbd641878cb6ec4e43b0227c3329',
   config: settings.fields,
   phases: [],
   state: rules.state,

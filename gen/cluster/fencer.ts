@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '64cd5da2868c87483bee0447c8bd104841d6c44af6b0bc3eebe0baaf2c646395',
+  hash: '6b459af2eecc9aa6876dc0980bee8465dc9d575a38fb2004c913e5a20618074f',
   config: settings.fields,
   phases: [],
   state: rules.state,

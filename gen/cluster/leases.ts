@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '9dc946b2c8bd7f6867ab4d29908b75844a522e95b5c350833fee88f899e71983',
+  hash: '8e9d20e36ce77f04866574717d960298964cc397f2a7c11eccccf78034e9ea4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

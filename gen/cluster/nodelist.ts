@@ -555,7 +555,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '0a59012a8e4ab5e208b85d4c51722d4fbdc4182463f9843e5f83a5e3ef259344',
+  hash: '4ba1dafdfd1e50331acf4868a0763b7f2d74ef1c4539e05ad686e986844b861c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'ff01b2ac4a1d740a7bee7029a53f397ee0b6a8cc97f61bc02ee1e5429cddda0c',
+  hash: '22667f767fa2cda12fc55bf1e902cb2b34020d211a5b34efc8b9566c6fd6bedc',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'e50dc09b5895c82eef5ce46e67df74ffc221dfc2338a51b756268ab45f107607',
+  hash: 'a06c888dc7fff48c8e1eeee06712100aa04321f8da958db2ee7637ce85225a79',
   config: settings.fields,
   phases: [],
   state: rules.state,

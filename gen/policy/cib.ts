@@ -1,7 +1,8 @@
 // Written by `npm run gen` from spec/policy/cib.mu. Do not edit.
 
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import type { List, Rec, SortedMap } from '../../src/core/value.ts'
+import type { List, Rec, SortedMap, SortedSet } from '../../src/core/value.ts'
+import { type DateExpression, DateExpressionShape, type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } from '../policy/values.ts'
 
 /**
@@ -9,12 +10,12 @@ import { type Block, BlockShape, type Rule, RuleShape, type Value, ValueShape } 
  * in configuration order, in which members follow their parent.
  */
 
-/** The variant of a resource. (spec/policy/cib.mu:7) */
+/** The variant of a resource. (spec/policy/cib.mu:8) */
 export type Sort = 'Primitive' | 'Group' | 'Clone' | 'Bundle'
 
 /**
  * A configured `op`. `role` is a role constant of state.mu, or 0 for none. `values` are its XML attributes, `blocks` its meta_attributes.
- * (spec/policy/cib.mu:10)
+ * (spec/policy/cib.mu:11)
  */
 export type Operation = Rec & {
   readonly name: string
@@ -24,7 +25,7 @@ export type Operation = Rec & {
   readonly blocks: List<Block>
 }
 
-/** spec/policy/cib.mu:12 */
+/** spec/policy/cib.mu:13 */
 export type ResourceEntry = Rec & {
   readonly name: string
   readonly sort: Sort
@@ -40,7 +41,7 @@ export type ResourceEntry = Rec & {
 /**
  * One entry of operation history (`lrm_rsc_op`). `code` is the agent's exit code and `expected` the expected one, or -1 if
  * unknown. `status` is the execution status, `call` the call ID and `changed` last-rc-change. `isLastFailure` marks the last_failure
- * entry. `source` and `target` are the nodes of a migration. (spec/policy/cib.mu:27)
+ * entry. `source` and `target` are the nodes of a migration. (spec/policy/cib.mu:28)
  */
 export type Outcome = Rec & {
   readonly task: string
@@ -59,7 +60,7 @@ export type Outcome = Rec & {
 /**
  * How the current parameters compare with an operation's recorded digests: unchanged, different only in private parameters, no
  * digest recorded, changed so that a reload suffices, or changed so that a restart is needed.
- * (spec/policy/cib.mu:43)
+ * (spec/policy/cib.mu:44)
  */
 export type Change = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarting'
 
@@ -68,7 +69,7 @@ export type Change = 'Same' | 'Secret' | 'Unrecorded' | 'Reloadable' | 'Restarti
  *
  * Only Muster's controller sets the last two fields (see `cluster/outcomes`). `changedSinceStart` compares the parameters that the resource
  * runs with to the configured ones: it is `None` if they are equal, and `Unrecorded` until they have been compared. `cleanedUp`: an
- * operator has asked for another probe. (spec/policy/cib.mu:50)
+ * operator has asked for another probe. (spec/policy/cib.mu:51)
  */
 export type History = Rec & {
   readonly name: string
@@ -83,7 +84,7 @@ export type History = Rec & {
 
 /**
  * The fail count of one operation on a node, and the time of its last failure. The operation and the agent's exit `reason` are
- * only for display: the scheduler adds the counts up. (spec/policy/cib.mu:63)
+ * only for display: the scheduler adds the counts up. (spec/policy/cib.mu:64)
  */
 export type Failures = Rec & {
   readonly name: string
@@ -97,7 +98,7 @@ export type Failures = Rec & {
 
 /**
  * A promotion score on a node. Agents set transient ones; a `permanent` one is a node attribute in the configuration.
- * (spec/policy/cib.mu:74)
+ * (spec/policy/cib.mu:75)
  */
 export type Promotion = Rec & {
   readonly name: string
@@ -108,7 +109,7 @@ export type Promotion = Rec & {
 
 /**
  * A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
- * not in it; -1: it never was). (spec/policy/cib.mu:78)
+ * not in it; -1: it never was). (spec/policy/cib.mu:79)
  */
 export type Peer = Rec & {
   readonly member: number
@@ -120,7 +121,7 @@ export type Peer = Rec & {
 
 /**
  * A node with its attributes and status. `failures`, `promotions` and `health` are parsed copies of some of those attributes.
- * (spec/policy/cib.mu:81)
+ * (spec/policy/cib.mu:82)
  */
 export type NodeEntry = Rec & {
   readonly name: string
@@ -132,12 +133,12 @@ export type NodeEntry = Rec & {
   readonly peer: Peer | null
 }
 
-/** One side of a colocation. `role` is 0 if none is given. (spec/policy/cib.mu:93) */
+/** One side of a colocation. `role` is 0 if none is given. (spec/policy/cib.mu:94) */
 export type Party = Rec & { readonly resource: number; readonly role: number }
 
 /**
  * A location constraint; the form with `node` is also expressed as a rule. `attribute` is the rule's score-attribute.
- * (spec/policy/cib.mu:96)
+ * (spec/policy/cib.mu:97)
  */
 export type Location = Rec & {
   readonly name: string
@@ -149,7 +150,7 @@ export type Location = Rec & {
   readonly discovery: string
 }
 
-/** spec/policy/cib.mu:97 */
+/** spec/policy/cib.mu:98 */
 export type Colocation = Rec & {
   readonly name: string
   readonly dependent: Party
@@ -159,12 +160,12 @@ export type Colocation = Rec & {
   readonly influence: boolean | null
 }
 
-/** The `kind` of an ordering constraint. (spec/policy/cib.mu:106) */
+/** The `kind` of an ordering constraint. (spec/policy/cib.mu:107) */
 export type Strength = 'Mandatory' | 'Optional' | 'Serialize'
 
 /**
  * An ordering constraint; `next` is Pacemaker's "then". Without `requireAll`, one instance of a `first` clone suffices.
- * (spec/policy/cib.mu:108)
+ * (spec/policy/cib.mu:109)
  */
 export type Order = Rec & {
   readonly name: string
@@ -181,7 +182,7 @@ export type Order = Rec & {
  * An ordering between members of two resource sets. `firstSet` and `nextSet` are the IDs of sets with require-all=false, which matter
  * for a start or promote in the forward and the inverse ordering respectively. Otherwise only `neighbours` are ordered: a sequential
  * set takes part with its member nearest to the other set, and any other set with all its members.
- * (spec/policy/cib.mu:121)
+ * (spec/policy/cib.mu:122)
  */
 export type Among = Rec & {
   readonly order: Order
@@ -190,7 +191,7 @@ export type Among = Rec & {
   readonly neighbours: boolean
 }
 
-/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. (spec/policy/cib.mu:123) */
+/** A ticket constraint (`rsc_ticket`); `loss` is its loss-policy. (spec/policy/cib.mu:124) */
 export type Ticket = Rec & {
   readonly ticket: string
   readonly resource: number
@@ -199,8 +200,19 @@ export type Ticket = Rec & {
 }
 
 /**
- * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu).
- * (spec/policy/cib.mu:125)
+ * All date expressions of a CIB, the resources whose parameters depend on one, and the time at which they were evaluated.
+ * (spec/policy/cib.mu:126)
+ */
+export type Calendar = Rec & {
+  readonly dates: SortedSet<DateExpression>
+  readonly parameters: SortedSet<string>
+  readonly time: LocalTime
+}
+
+/**
+ * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
+ * its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that earlier releases can read a CIB without dates.
+ * (spec/policy/cib.mu:129)
  */
 export type Constraint =
   | Rec & { readonly kind: 'Places'; readonly _1: Location }
@@ -209,10 +221,11 @@ export type Constraint =
   | Rec & { readonly kind: 'OrderedAmong'; readonly _1: Among }
   | Rec & { readonly kind: 'Needs'; readonly _1: Ticket }
   | Rec & { readonly kind: 'Unowned'; readonly _1: Ticket }
+  | Rec & { readonly kind: 'DateRules'; readonly _1: Calendar }
 
 /**
  * `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
- * (spec/policy/cib.mu:134)
+ * (spec/policy/cib.mu:139)
  */
 export type Cib = Rec & {
   readonly now: number
@@ -453,6 +466,17 @@ export const TicketShape: RecordShape = {
   ],
 }
 
+export const CalendarShape: RecordShape = {
+  kind: 'record',
+  name: 'Calendar',
+  tag: false,
+  fields: [
+    { name: 'dates', shape: { kind: 'set', of: DateExpressionShape } },
+    { name: 'parameters', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'time', shape: LocalTimeShape },
+  ],
+}
+
 export const ConstraintShape: EnumShape = {
   kind: 'enum',
   name: 'Constraint',
@@ -463,6 +487,7 @@ export const ConstraintShape: EnumShape = {
     { name: 'OrderedAmong', fields: [{ name: '_1', shape: AmongShape }] },
     { name: 'Needs', fields: [{ name: '_1', shape: TicketShape }] },
     { name: 'Unowned', fields: [{ name: '_1', shape: TicketShape }] },
+    { name: 'DateRules', fields: [{ name: '_1', shape: CalendarShape }] },
   ],
 }
 

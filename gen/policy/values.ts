@@ -4,10 +4,11 @@ import { alter, emptyMap, get, merge, pairs } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { type List, type Rec, type SortedMap, compare, maker, mapOf } from '../../src/core/value.ts'
+import { type DateExpression, DateExpressionShape } from '../policy/dates.ts'
 
 /**
  * Name-value sets of the CIB, and the rules that decide when they apply. This implements node attribute, resource and operation
- * expressions ("Rules" in Pacemaker Explained). The CIB reader parses the values and evaluates date expressions beforehand.
+ * expressions ("Rules" in Pacemaker Explained). The CIB reader parses the values beforehand.
  */
 
 const file = 'spec/policy/values.mu'
@@ -15,7 +16,7 @@ const { int, nested } = partialOps(file)
 
 /**
  * A value in lower case, with each interpretation that it permits: as a boolean, a score, a duration in milliseconds, its
- * leading integer (`number`), and a decimal number times 1,000 (`thousandths`). (spec/policy/values.mu:6)
+ * leading integer (`number`), and a decimal number times 1,000 (`thousandths`). (spec/policy/values.mu:8)
  */
 export type Value = Rec & {
   readonly text: string
@@ -28,16 +29,16 @@ export type Value = Rec & {
 
 /**
  * The `type` of a comparison: string, integer or number. Values that cannot be parsed so are compared as strings.
- * (spec/policy/values.mu:9)
+ * (spec/policy/values.mu:11)
  */
 export type Kind = 'Text' | 'Whole' | 'Decimal'
 
-/** spec/policy/values.mu:11 */
+/** spec/policy/values.mu:13 */
 export type Test = 'Defined' | 'Undefined' | 'Equal' | 'Unequal' | 'Less' | 'AtMost' | 'More' | 'AtLeast'
 
 /**
- * A rule or expression. `Known` is one that was evaluated beforehand, such as a date expression. `than` is the value to compare with.
- * (spec/policy/values.mu:14)
+ * A rule or expression. `Known` is a constant. `than` is the value to compare with. `Dated` is a date expression with its truth at
+ * the scheduler's time, which the CIB reader or the controller sets. (spec/policy/values.mu:17)
  */
 export type Rule =
   | Rec & { readonly kind: 'All'; readonly parts: List<Rule> }
@@ -57,10 +58,11 @@ export type Rule =
     readonly type: string | null
   }
   | Rec & { readonly kind: 'Operation'; readonly name: string; readonly interval: number | null }
+  | Rec & { readonly kind: 'Dated'; readonly expression: DateExpression; readonly holds: boolean }
 
 /**
  * The context in which a rule is evaluated: node attributes, a resource agent and an operation.
- * (spec/policy/values.mu:23)
+ * (spec/policy/values.mu:27)
  */
 export type About = Rec & {
   readonly attributes: SortedMap<string, Value>
@@ -71,7 +73,7 @@ export type About = Rec & {
   readonly interval: number
 }
 
-/** A name-value set, which applies if its rule holds. (spec/policy/values.mu:33) */
+/** A name-value set, which applies if its rule holds. (spec/policy/values.mu:37) */
 export type Block = Rec & { readonly rule: Rule; readonly values: SortedMap<string, Value> }
 
 export const ValueShape: RecordShape = {
@@ -140,6 +142,10 @@ export const RuleShape: EnumShape = {
         { name: 'interval', shape: { kind: 'option', of: { kind: 'int' } } },
       ],
     },
+    {
+      name: 'Dated',
+      fields: [{ name: 'expression', shape: DateExpressionShape }, { name: 'holds', shape: { kind: 'bool' } }],
+    },
   ] },
 }
 
@@ -179,7 +185,7 @@ export const emptyContext: About = About$({
   interval: 0,
 })
 
-/** spec/policy/values.mu:45 */
+/** spec/policy/values.mu:49 */
 export function holds(rule: Rule, context: About): boolean {
   return nested(
     () => {
@@ -195,6 +201,10 @@ export function holds(rule: Rule, context: About): boolean {
         const { holds: known } = rule
         return known
       }
+      if (rule.kind === 'Dated') {
+        const { holds: known2 } = rule
+        return known2
+      }
       if (rule.kind === 'Attribute') {
         const { name: name2, test, than, as: as2 } = rule
         return passesTest(get(context.attributes, name2), test, than, as2)
@@ -208,13 +218,13 @@ export function holds(rule: Rule, context: About): boolean {
       const { name: name3, interval } = rule
       return name3 === context.operation && (interval ?? context.interval) === context.interval
     },
-    '45:1',
+    '49:1',
   )
 }
 
 /**
  * Evaluates a rule for a node. A single attribute expression, the usual case, needs no context to be built.
- * (spec/policy/values.mu:58)
+ * (spec/policy/values.mu:63)
  */
 export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boolean {
   if (rule.kind === 'Attribute') {
@@ -224,7 +234,7 @@ export function holdsOn(rule: Rule, attributes: SortedMap<string, Value>): boole
   return holds(rule, alter(emptyContext, { attributes }))
 }
 
-/** spec/policy/values.mu:63 */
+/** spec/policy/values.mu:68 */
 export function passesTest(value: Value | null, test: Test, than: Value, as2: Kind): boolean {
   if (value === null) return test === 'Undefined' || test === 'Unequal'
   if (test === 'Defined') return true
@@ -237,19 +247,19 @@ export function passesTest(value: Value | null, test: Test, than: Value, as2: Ki
   return compareValues(value, than, as2) >= 0
 }
 
-/** Compares two values; the result is negative if `a` is less. (spec/policy/values.mu:78) */
+/** Compares two values; the result is negative if `a` is less. (spec/policy/values.mu:83) */
 export function compareValues(a: Value, b: Value, as2: Kind): number {
   const x2: number | null = (as2 === 'Whole' ? a.number : as2 === 'Decimal' ? a.thousandths : null) as number | null
   const y: number | null = (as2 === 'Whole' ? b.number : as2 === 'Decimal' ? b.thousandths : null) as number | null
   if (x2 !== null && y !== null) {
-    return int((x2 ?? 0) - (y ?? 0), '81:39')
+    return int((x2 ?? 0) - (y ?? 0), '86:39')
   }
   return a.text === b.text ? 0 : compare(a.text, b.text) < 0 ? -1 : 1
 }
 
 /**
  * Merges the sets whose rules hold. The first set that defines a name gives its value.
- * (spec/policy/values.mu:86)
+ * (spec/policy/values.mu:91)
  */
 export function merged(valueSets: List<Block>, context: About): SortedMap<string, Value> {
   let all: SortedMap<string, Value> = emptyMap<string, Value>()
@@ -263,7 +273,7 @@ export function merged(valueSets: List<Block>, context: About): SortedMap<string
 
 /**
  * Extracts the utilization attributes, which are stored among other values with the prefix `#utilization:`.
- * (spec/policy/values.mu:95)
+ * (spec/policy/values.mu:100)
  */
 export function utilizationOf(values: SortedMap<string, Value>): SortedMap<string, number> {
   return mapOf<string, number>(
@@ -275,7 +285,7 @@ export function utilizationOf(values: SortedMap<string, Value>): SortedMap<strin
 
 /**
  * Reads a boolean, with a default. `scoreValue`, `durationValue` (in milliseconds) and `textValue` (as text) do the same for their
- * types. (spec/policy/values.mu:100)
+ * types. (spec/policy/values.mu:105)
  */
 export function boolValue(values: SortedMap<string, Value>, name2: string, otherwise: boolean): boolean {
   const v = get(values, name2)
@@ -283,21 +293,21 @@ export function boolValue(values: SortedMap<string, Value>, name2: string, other
   return otherwise
 }
 
-/** spec/policy/values.mu:105 */
+/** spec/policy/values.mu:110 */
 export function scoreValue(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.score ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:110 */
+/** spec/policy/values.mu:115 */
 export function durationValue(values: SortedMap<string, Value>, name2: string, otherwise: number): number {
   const v = get(values, name2)
   if (v !== null) return v.ms ?? otherwise
   return otherwise
 }
 
-/** spec/policy/values.mu:115 */
+/** spec/policy/values.mu:120 */
 export function textValue(values: SortedMap<string, Value>, name2: string, otherwise: string): string {
   const v = get(values, name2)
   if (v !== null) return v.text

@@ -20,6 +20,7 @@
 /// - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
 /// - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
 /// - `shutdown`: shuts a node down cleanly.
+/// - `time`: agrees on the time for date rules, and keeps the shutdown locks.
 /// - `transition`: computes, executes and aborts transitions.
 ///
 /// A normal run:
@@ -195,6 +196,7 @@ machine Controller {
         if from == self and report.quorate != quorate { emit Announce(msg: HasQuorum(quorate)) }
         if members subset keys(reports) { buildStatus() }
       }
+      CarriedOver(theirs, carryover) where theirs == ring => carried[from] := carryover
       InDoubt(theirs, resources) where theirs == ring => doubts := doubts + resources
       HasQuorum(now) where from in keys(reports) => reports[from].quorate := now
       OperationResult(job, ending) where from in keys(reports) => reports[from].own := afterResult(
@@ -238,6 +240,7 @@ machine Controller {
         }
         replica.cluster.cib.now := now
       }
+      TimeReached(theirs, reading) where theirs == ring => reachTime(reading)
       StartupTimeout => {
         awaitingNodes := false
         fresh := false
@@ -274,6 +277,8 @@ machine Controller {
     because "satellites are followed only while the controller serves"
 
   include cluster/controller/shutdown
+
+  include cluster/controller/time
 
   include cluster/controller/transition
 }

@@ -5,6 +5,7 @@
 
 use totem/types: Ring
 use policy/cib: Cib, ParameterChange
+use policy/dates: LocalTime
 use policy/scheduler: Transition
 use policy/unpack/nodes: isSatellite
 use policy/values: Value
@@ -76,6 +77,11 @@ type MemberStatus as "Report" = {
 /// The members whose daemon has started since another member called a device to reboot them.
 fn nodesBeingRebooted(reports: map<Node, MemberStatus>): set<Node> =
   { n for n, target in reports where exists _, r in reports: get(r.rebooting, n) ?? target.since < target.since }
+
+/// A resource is locked to `node` (see `cluster/shutdown-locks`). `since` is the cluster's time, once that has been read.
+type ShutdownLock = { node: Node, since: int? }
+/// The cluster's time and the locks by resource, as a member last knew them.
+type Carryover = { time: LocalTime?, locks: map<text, ShutdownLock> }
 
 /// A request to the cluster, from an operator or from the daemon itself.
 type ClusterRequest as "Order" =
@@ -195,6 +201,11 @@ type ControllerMessage as "CibWord" =
   | ClockTick as "Ticks"(now: int)
   // The startup timeout has expired: the cluster stops waiting for nodes that have not joined.
   | StartupTimeout as "Enough"
+  // Time (`cluster/controller/time`), from version 5.
+  // Sent before `StateReport`, unless it is empty.
+  | CarriedOver(ring: Ring, carryover: Carryover)
+  // A reading of the senior member's clock.
+  | TimeReached(ring: Ring, reading: LocalTime)
 
 /// Multicasts a message to all members, including this one.
 signal Announce(msg as "word": ControllerMessage)
@@ -224,6 +235,9 @@ signal RequestAnswered as "Answer"(id: int, done: bool)
 signal Withdraw(id: int)
 /// The time in seconds, given periodically so that failures expire.
 signal Clock(now: int)
+/// Asks the runtime for the local time. `ClockRead` is the answer.
+signal ReadClock
+signal ClockRead(reading: LocalTime)
 
 /// A clean shutdown was not possible, and the node leaves regardless.
 signal ShutdownEscalated
@@ -236,6 +250,8 @@ signal TicketStopped(ticket: text)
 signal FirstCib(cluster: Cluster)
 /// From replication, at startup: the stored CIB.
 signal Loaded(cluster: Cluster)
+/// From replication, before `Synchronized`: the new ring uses this version of the protocol.
+signal ProtocolAgreed(protocol: int)
 /// From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
 /// this node's previous configuration.
 signal Synchronized(cluster: Cluster, changed: set<text>)

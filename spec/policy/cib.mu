@@ -1,6 +1,7 @@
 /// The scheduler's input: a parsed CIB. A node is referred to by its index in name order. A resource is referred to by its index
 /// in configuration order, in which members follow their parent.
 
+use policy/dates: DateExpression, LocalTime
 use policy/values: NameValueSet, Rule, Value
 
 /// The variant of a resource.
@@ -121,7 +122,10 @@ type Order = {
 type SetOrder as "Among" = { order: Order, firstSet: text?, nextSet: text?, neighbours: bool }
 /// A ticket constraint (`rsc_ticket`); `loss` is its loss-policy.
 type Ticket = { ticket: text, resource: int, role: int, loss: text }
-/// A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu).
+/// All date expressions of a CIB, the resources whose parameters depend on one, and the time at which they were evaluated.
+type Calendar = { dates: set<DateExpression>, parameters: set<text>, time: LocalTime }
+/// A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
+/// its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that earlier releases can read a CIB without dates.
 type Constraint =
   | RscLocation as "Places"(Location)
   | RscColocation as "Together"(ColocationConstraint)
@@ -129,6 +133,7 @@ type Constraint =
   | RscSetOrder as "OrderedAmong"(SetOrder)
   | RscTicket as "Needs"(Ticket)
   | Unowned(Ticket)
+  | DateRules(Calendar)
 
 /// `panics` is no-quorum-panic, `coordinator` is the DC, and `settings` are the cluster options.
 type Cib = {

@@ -1,5 +1,7 @@
 /// Name-value sets of the CIB, and the rules that decide when they apply. This implements node attribute, resource and operation
-/// expressions ("Rules" in Pacemaker Explained). The CIB reader parses the values and evaluates date expressions beforehand.
+/// expressions ("Rules" in Pacemaker Explained). The CIB reader parses the values beforehand.
+
+use policy/dates: DateExpression
 
 /// A value in lower case, with each interpretation that it permits: as a boolean, a score, a duration in milliseconds, its
 /// leading integer (`number`), and a decimal number times 1,000 (`thousandths`).
@@ -10,7 +12,8 @@ type ComparisonType as "Kind" = Text | Whole | Decimal
 
 type Test = Defined | Undefined | Equal | Unequal | Less | AtMost | More | AtLeast
 
-/// A rule or expression. `Known` is one that was evaluated beforehand, such as a date expression. `than` is the value to compare with.
+/// A rule or expression. `Known` is a constant. `than` is the value to compare with. `Dated` is a date expression with its truth at
+/// the scheduler's time, which the CIB reader or the controller sets.
 type Rule =
   | All(parts: list<Rule>)
   | Any(parts: list<Rule>)
@@ -18,6 +21,7 @@ type Rule =
   | Attribute(name: text, test: Test, than: Value, as: ComparisonType)
   | Agent(class: text?, provider: text?, type: text?)
   | Operation(name: text, interval: int?)
+  | Dated(expression: DateExpression, holds: bool)
 
 /// The context in which a rule is evaluated: node attributes, a resource agent and an operation.
 type RuleContext as "About" = {
@@ -46,6 +50,7 @@ fn holds(rule: Rule, context: RuleContext): bool = match rule {
   All(parts) => forall p in parts: holds(p, context)
   Any(parts) => exists p in parts: holds(p, context)
   Known(known) => known
+  Dated(_, known) => known
   Attribute(name, test, than, as) => passesTest(get(context.attributes, name), test, than, as)
   Agent(class, provider, type) =>
     class ?? context.class == context.class

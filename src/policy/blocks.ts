@@ -1,7 +1,8 @@
+import { holdsAt } from '../../gen/policy/dates.ts'
 import { type Block, passesTest, type Rule, type Test } from '../../gen/policy/values.ts'
 import { List, mapOf, rec } from '../core/value.ts'
 import { readBoolean, readMs, readScore } from '../formats/cib/data-types.ts'
-import { readDate } from '../formats/cib/dates.ts'
+import { isTime, readDate } from '../formats/cib/dates.ts'
 import { childrenOf, type Element, within } from '../formats/cib/xml.ts'
 import { type Document, resolvedChildren } from './document.ts'
 import { make, readingOf, valuesOf } from './records.ts'
@@ -125,10 +126,10 @@ function conditionOf(document: Document, element: Element, subject: RuleSubject 
       name: a.name ?? '',
       interval: a.interval === undefined ? null : readMs(a.interval),
     }) as Rule
-  return rec({
-    kind: 'Known',
-    holds: name === 'date_expression' && readDate(element, document.now),
-  }) as Rule
+  const expression = name === 'date_expression' && isTime(document.now) ? readDate(element) : undefined
+  if (!expression) return never
+  const holds = holdsAt(expression, rec({ utc: document.now, offset: document.utcOffset }))
+  return rec({ kind: 'Dated', expression, holds }) as Rule
 }
 
 const never = rec({ kind: 'Known', holds: false }) as Rule

@@ -13,6 +13,8 @@ export interface Document {
   readonly byId: (id: string) => Element | undefined
   /** The effective time, in seconds since 1970. */
   readonly now: number
+  /** The seconds by which local time is ahead of UTC. Only the status of a Muster cluster states it; elsewhere it is 0. */
+  readonly utcOffset: number
 }
 
 export function documentOf(root: Element, now: number): Document {
@@ -30,6 +32,7 @@ export function documentOf(root: Element, now: number): Document {
     status: within(root, 'status'),
     resources: resourcesIn(configuration),
     now,
+    utcOffset: Number(/^-?\d{1,5}$/.exec(within(root, 'status')?.attributes['utc-offset'] ?? '')?.[0] ?? 0),
     byId: id => {
       ids ??= configuration ? collect(configuration, new Map()) : new Map()
       return ids.get(id)

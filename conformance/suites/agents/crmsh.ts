@@ -28,6 +28,10 @@ export const crmsh: Scenario = {
     await shell.run('crm resource clear both')
     await shell.run('crm configure location home both 1000: op3')
     await c.active('upper', c.last)
+    await shell.run('crm resource move both op1 PT10S')
+    await c.active('upper', c.first)
+    await c.active('upper', c.last)
+    await shell.run('crm resource clear both')
     for (const lifetime of ['', 'reboot']) {
       await shell.run(`crm node standby op3 ${lifetime}`)
       await c.active('upper', ...c.others)
@@ -63,8 +67,7 @@ export const crmsh: Scenario = {
 async function refusals(c: Cluster, shell: Shell): Promise<void> {
   const query = 'cibadmin -Q -o configuration'
   const before = await shell.run(query)
-  await shell.fails('crm resource move both op1 PT5M', /--lifetime .* not supported/)
-  await shell.fails('crm --force configure property shutdown-lock=true', /shutdown-lock is not supported/)
+  await shell.fails('crm --force configure primitive far ocf:pacemaker:remote', /not supported/)
   await shell.fails('crm_ticket --grant --force -t shop', /only queries/)
   await shell.fails('setpriv --reuid nobody crm_attribute -n stop-all-resources -v true', /EACCES/)
   await c.powerOff(c.last)

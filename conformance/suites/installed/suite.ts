@@ -3,6 +3,7 @@ import { labSuite } from '../services/lab-suite.ts'
 import type { SuiteResult } from '../suite.ts'
 import { defaults } from './defaults.ts'
 import { exporter } from './exporter.ts'
+import { newerFeatures } from './newer-features.ts'
 import { rollingUpgrade } from './rolling-upgrade.ts'
 import { setups } from './setup.ts'
 import { chromium, statusPage } from './status-page.ts'
@@ -15,7 +16,16 @@ export function installed(): Promise<SuiteResult> {
   return labSuite({
     suite: 'installed',
     // The longest first.
-    scenarios: [rollingUpgrade, ...takeovers, ...upgrades, ...watchdogs, ...setups, statusPage, ...defaults],
+    scenarios: [
+      rollingUpgrade,
+      ...takeovers,
+      ...upgrades,
+      ...newerFeatures,
+      ...watchdogs,
+      ...setups,
+      statusPage,
+      ...defaults,
+    ],
     compared: [exporter],
     defaultScenarios: 'defaults,watchdog_partition,status_page,takeover',
     nightlyStacks: 'muster',

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '606ed48a1901b09ae5e3d36cb750af33f99df2d062447440b5c321653cf6793f',
+  hash: 'ad32dbdb8a56ba945a3d3051be6d57e4ca383575d8721a4fc3e317ccd5fd6f63',
   config: settings.fields,
   phases: [],
   state: rules.state,

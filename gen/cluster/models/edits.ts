@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'a807ea38b325ae99bb67c8c82fa43beac23bda6bd20d2d6bf66661bd70c571c1',
+  hash: '7b5ec715198f0712b587da9a7459bfacfff50a26af1562721776cf609ef302cb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'cd2c40c5da6e4233f3bdb4dfdd43ec7ab81bf8c10e7b774e336973bb9c149cbe',
+  hash: 'f29a7eda09b9b155cc877fde024b3ee8d9274d5b69e98da4146f6c73d48206e5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '86efde06e28943a858166275e0b80c82006355ca052530a34552436e6e132168',
+  hash: '84a6deac985685d96c92d1cc6dd1fec66947709471af03acfc5435e32e9ee28b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '50fc65f0f9b060d0c6f0417b37c318ca1b8950d5051c57ae3145adc34259f3eb',
+  hash: '578363e6b1ae2daa68e352e5652c92b7aaf6f84b21dfd358489bf7bcc32a3f1e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '43d0ba0fd2d33dfcfa18fe1ec5fbb73373354f01ac7721d391336015dfd86d52',
+  hash: 'ffa75bfcd7b5c431a903b85d688f21afc2688445264ddc485095a9858a0b96cb',
   config: settings.fields,
   phases: [],
   state: rules.state,

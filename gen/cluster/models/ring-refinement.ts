@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '968d46157a1624851f6ee4aab337964c3692ebcef790435737355a760e49e009',
+  hash: '75a5a8a31084e0b1a1e926f660aec4233fe8440b5e5c994ac93f428102221c5f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '54de1a864183ebdcd3f8dc95a64ec9ba079da16659fa98cd569542279a91fab4',
+  hash: 'ea6a6d952839e0a0741bbe33c4b1ccb5802f1cfe30c08fb6d0f7474d5582246c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '540fa0ec59de310047deb9708fc0a28a4e2289a8a89d73e122afc0cf3d26070d',
+  hash: '9310044b3490682b2d219efeb532dce0b5eb4e3c33b44e73c4793c01880feb3a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '6f411a9632e48f7e51644f2b117fbdbe990774225911a299f372725857815696',
+  hash: '19700479c485f0253f756062bde96e611e6dc43b3cc4c36ad0a93205647e1d72',
   config: settings.fields,
   phases: [],
   state: rules.state,

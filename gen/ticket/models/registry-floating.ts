@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '77ce4a8b88ab9f19e8e78fa5127c6bf17210f697040ca3c9139f71fa7423178a',
+  hash: '67f4b2d9d5369b354cf1ae44b425d6dae2da61e42b8776adccf97e6774983966',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3,6 +3,7 @@
 /// All members receive these inputs at the same point of the total order. An input that changes the scheduler's input aborts the
 /// transition.
 
+use cluster/calendar: datedParameters
 use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, jobFor, withOutdatedParameters
 use cluster/fence-levels: barredOn
 use cluster/peers: asOnline, withNodeHistory
@@ -47,6 +48,7 @@ part of Controller {
   routine cleanUp(cleanup: CleanupRequest) {
     let names = resourcesOf(cleanup, replica.cluster.cib)
     let nodes = { n for n in online() where cleanup.node ?? n == n }
+    unlockRefreshed(cleanup, names)
     if self in nodes { own := afterCleanup(own, cleanup, names) }
     for _, h in replica.cluster.hosts & nodes {
       let cleaned = afterCleanup(hostHistory(h), cleanup, names)
@@ -94,7 +96,14 @@ part of Controller {
   }
 
   on Reconfigured(cluster, changed) {
+    awaitTime(cluster.cib)
+    reconfigure(cluster, changed)
+  }
+
+  /// Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
+  routine reconfigure(cluster: Cluster, edited: set<text>) {
     let before = replica.cluster.cib
+    let changed = edited + datedParameters(before) + datedParameters(cluster.cib)
     configure(cluster, changed)
     when phase == Acting else "the configuration changes only while the controller acts"
     probeAgain(inactiveAndManagedAgain(before, replica.cluster.cib))
@@ -147,6 +156,6 @@ part of Controller {
       index := indexOf(steps)
     }
     abortTransition("the configuration has changed")
-    replica.cluster := given with { cib: cib }
+    replica.cluster := given with { cib: atClusterTime(cib) }
   }
 }

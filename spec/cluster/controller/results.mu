@@ -64,6 +64,7 @@ part of Controller {
     let h = replica.cluster.hosts[node]
     let alive = node in online()
     replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])
+    unlock({ name for name, lock in locks where lock.node == node })
     commandSatellite(h, Dismiss)
     // The fencing step ends, and so do the node's operations in flight, which will have no result.
     let over = { id for id, s in steps where s.begun and hostOf(s) == Some(h) }

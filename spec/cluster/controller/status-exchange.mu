@@ -9,6 +9,7 @@
 
 use totem/types: Regular, Transitional
 use votequorum/messages: QuorumChanged
+use cluster/calendar: datedParameters
 use cluster/outcomes: emptyHistory, isConfigured, withPendingOperation, withOutdatedParameters
 use cluster/migration: migratable
 use cluster/peers: absenceOf, fromAbsences, asShutDown, asFenced, asOnline
@@ -32,6 +33,7 @@ part of Controller {
     become Waiting
     reports := {}
     doubts := {}
+    carried := {}
     cancel startupTimeout
   }
 
@@ -39,7 +41,7 @@ part of Controller {
   /// has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
   on Synchronized(cluster, changed) {
     doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)
-    configure(cluster, changed)
+    configure(cluster, changed + datedParameters(replica.cluster.cib) + datedParameters(cluster.cib))
     if satellitesOf(cluster) == {} { sendStatusReport() }
   }
 
@@ -77,6 +79,7 @@ part of Controller {
       seen: seen - members
     )
     if doubted != {} { emit Announce(msg: InDoubt(ring, resources: doubted)) }
+    sendCarryover()
     emit Announce(msg: StateReport(ring, report: mine))
   }
 
@@ -127,6 +130,7 @@ part of Controller {
     awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members
     if awaitingNodes { arm startupTimeout } else { fresh := false }
     reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }
+    adoptCarryover()
     updateQuorum()
     afterEvent()
   }

@@ -17,6 +17,7 @@ use cluster/cleanup: ownProbesDue, replacedAgents, withoutCleanedUp
 use cluster/probes-first: probesFirst
 use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
+use cluster/shutdown-locks: withLocks
 use cluster/roster: rosterOf
 use cluster/steps: canonicalSteps, clearingsIn, promotingAfterProbes, fencingIn, hostOf, isUnblocked, readySteps,
   revealsPromotionScore, stopsSurplusInstance, unabortable, withoutDoubtfulStarts
@@ -56,6 +57,7 @@ part of Controller {
     when not awaitingNodes or hasLeftoverWithoutTicket() else "the starting cluster still waits for its nodes"
     if aborted { fireUnabortable() }
     when not awaitingSatellites else "satellites have yet to report"
+    when not awaitingTime else "the date rules may be outdated"
     if aborted and not underWay() { examineResources() }
     if aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib) { computeTransition() }
     while aborted and not underWay() limit 100 { computeTransition() }
@@ -178,7 +180,7 @@ part of Controller {
   /// or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
   routine computeTransition() {
     let urgent = underWay() or awaitingNodes
-    let cluster = withTransientAttributes(replica.cluster, attributes)
+    let cluster = withLocks(withTransientAttributes(replica.cluster, attributes), locks)
     let away = toSet(values(cluster.hosts & inGracePeriod))
     let cib = schedulerInput(if urgent then cluster.cib else withoutCleanedUp(cluster.cib), away)
     let assumed = assumingPromoted(cib)
@@ -219,6 +221,7 @@ part of Controller {
     if handsOver(transition.work, steps) { partial := true }
     if stopsSurplusInstance(transition) { partial := true }
     if exists _, s in steps: revealsPromotionScore(s.command, cib) { partial := true }
+    if not urgent { recordLocks(transition.work) }
     match place() {
       None => {
         barred := { r.name for r in cib.resources }
@@ -258,6 +261,7 @@ part of Controller {
   routine beginOperation(h: int, job: Job, id: int?) {
     let route = get(routes, id ?? -1)
     let action = if id == None then -1 else steps[id ?? 0].action
+    if job.task == "start" and job.name in locks { locks := locks - { job.name } }
     abandonMonitors(h, job)
     setHostHistory(h, withPending(hostHistory(h), job, route))
     if h in remotes {

@@ -255,7 +255,7 @@ mutant ActsWithoutQuorum of Controller on ClusterPart {
 
 /// A member that missed a change continues with its old CIB.
 mutant JudgesByOldCib of Controller on ClusterCatchesUp {
-  change `configure(cluster, changed) if satellitesOf` to `if satellitesOf`
+  change `configure(cluster, changed + datedParameters(replica.cluster.cib) + datedParameters(cluster.cib))` to ``
   caught by agreed
 }
 

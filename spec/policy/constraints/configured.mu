@@ -65,6 +65,7 @@ fn applyConstraints(inout work: SchedulerState) {
         None => work
       }
       Unowned(_) => work
+      DateRules(_) => work
       RscTicket(t) => match resolveEntry(work, t.resource) {
         Some(r) => applyTicket(work, t with { resource: r })
         None => work

@@ -40,6 +40,7 @@ export const resources: Verb = forAnyChange(
     .option('--cleanup [resource]', 'clear its fail counts and probe it again (default: all that have failed)')
     .option('--node <node>', 'the node for --move, --ban, --clear, --restart, --cleanup or --maintenance')
     .option('--promoted', 'move or ban only the promoted role')
+    .option('--lifetime <duration>', 'end the move or ban after this duration of ISO 8601, such as PT30M or P1D')
     .optionsGroup('For nodes and the cluster:')
     .option('--standby <node>', 'put the node in standby, also across restarts')
     .option('--online <node>', 'take the node out of standby')

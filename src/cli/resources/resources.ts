@@ -1,5 +1,6 @@
 import { shellWord } from '../../core/shell.ts'
 import { readBoolean } from '../../formats/cib/data-types.ts'
+import { readDuration } from '../../formats/cib/dates.ts'
 import { nodeIn, unameOf } from '../../policy/edits/tree.ts'
 import { fenceHistoryText, resourcesLine, resourcesText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
@@ -27,7 +28,7 @@ import {
 import { fencedText, watchFencing } from './fenced.ts'
 import { banned, moved, started, stopped, stranded } from './goals.ts'
 
-const placing = [...changeOptions, 'node', 'promoted']
+const placing = [...changeOptions, 'node', 'promoted', 'lifetime']
 
 /** The options that each action accepts. */
 const takes = {
@@ -62,6 +63,7 @@ interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action
   readonly node?: string
   readonly resource?: string
   readonly promoted?: boolean
+  readonly lifetime?: string
   readonly transient?: boolean
   readonly off?: boolean
   readonly force?: boolean
@@ -99,7 +101,7 @@ async function withNodeNames(node: Ask, options: ResourcesOptions): Promise<Reso
 }
 
 async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: readonly string[]): Promise<Change> {
-  const { node, promoted } = options
+  const { node, promoted, lifetime } = options
   const name = String(options[action])
   const target = { resource: name, node, promoted }
   const edit = { do: 'resources-edit' } as const
@@ -110,11 +112,13 @@ async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: 
   switch (action) {
     case 'move':
     case 'ban':
+      if (lifetime !== undefined && !readDuration(lifetime))
+        throw new Misuse(`--lifetime: ${lifetime} is not a duration of ISO 8601, such as PT30M or P1D`)
       return {
-        ...cibChange({ ...edit, action, ...target }),
+        ...cibChange({ ...edit, action, ...target, lifetime }),
         unmet: (action === 'move' ? moved : banned)(target),
         warnings: stranded,
-        hint: `A location constraint remains until: muster resources --clear ${shellWord(name)}`,
+        hint: `A location constraint ${lifetime === undefined ? 'remains' : `applies for ${lifetime}, or`} until: muster resources --clear ${shellWord(name)}`,
       }
     case 'clear':
       return cibChange({ ...edit, action, ...target })

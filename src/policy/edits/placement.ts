@@ -1,5 +1,6 @@
 import { promoted as promotedRole, type Resource } from '../../../gen/policy/state.ts'
 import { readRole } from '../../formats/cib/data-types.ts'
+import { printInstant, readInstant } from '../../formats/cib/dates.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import { elementsAt } from '../elements.ts'
 import { descendants } from '../support/limitation.ts'
@@ -12,6 +13,8 @@ export interface Placement {
   readonly node?: string | undefined
   /** Restricts the request to the promoted role. */
   readonly promoted?: boolean | undefined
+  /** The end of a move or ban, in seconds since 1970. */
+  readonly until?: number | undefined
 }
 
 /** As `crm_resource --move`: prefers the node, or without one bans the resource from where it is. */
@@ -40,10 +43,17 @@ export function banned(root: Element, placement: Placement): Element {
   const id = `cli-ban-${resource}-on-${node}`
   const old = manualConstraints(root).find(one => idOf(one) === id)
   // Narrowing a ban to the promoted role would start the resource there.
-  if (old && placement.promoted && readRole(old.attributes.role) !== promotedRole) return root
-  // A preference for this node would be void, and status would show both.
-  const isVoid = (one: Element) => !placement.promoted && idOf(one) === `cli-prefer-${resource}` && nodeOf(one) === node
-  const free = withoutConstraints(root, one => one === old || isVoid(one))
+  const isWhole = old && readRole(old.attributes.role) !== promotedRole
+  if (isWhole && placement.promoted && endOf(old) === undefined) return root
+  // A whole ban with a lifetime may end first, so both stay.
+  const replaced = isWhole && placement.promoted ? undefined : old
+  // A preference for this node would be void for good, and status would show both.
+  const isVoid = (one: Element) =>
+    !placement.promoted &&
+    placement.until === undefined &&
+    idOf(one) === `cli-prefer-${resource}` &&
+    nodeOf(one) === node
+  const free = withoutConstraints(root, one => one === replaced || isVoid(one))
   return withLocation(free, id, { ...placement, resource, node }, '-INFINITY')
 }
 
@@ -58,6 +68,26 @@ export function cleared(root: Element, placement: Placement): Element {
   )
 }
 
+/** As `crm_resource --clear --expired`: removes the moves and bans that have ended, of one resource or node if those are given. */
+export function withoutExpired(
+  root: Element,
+  only: { readonly resource?: string | undefined; readonly node?: string | undefined },
+  now: number,
+): Element {
+  const node = only.node === undefined ? undefined : unameOf(nodeIn(root, only.node))
+  const chosen = manualConstraints(root).filter(
+    one => (endOf(one) ?? Infinity) <= now && (node === undefined || nodeOf(one) === node),
+  )
+  const spared = only.resource === undefined ? [] : manualConstraints(cleared(root, { resource: only.resource }))
+  return withoutConstraints(root, one => chosen.includes(one) && !spared.includes(one))
+}
+
+/** The end of a constraint's lifetime, in seconds since 1970. */
+export function endOf(constraint: Element): number | undefined {
+  const { operation, end = '' } = within(constraint, 'rule', 'date_expression')?.attributes ?? {}
+  return operation === 'lt' ? readInstant(end) : undefined
+}
+
 /** The constraints that moves and bans have left. */
 export function manualConstraints(root: Element): readonly Element[] {
   return within(root, 'configuration', 'constraints')?.children.filter(isManual) ?? []
@@ -70,7 +100,8 @@ export function isManual(constraint: Element): boolean {
 /** Describes a constraint left by a move or ban: `may not run on alpha (cli-ban-web-on-alpha)`. */
 export function manualEffect(constraint: Element): string {
   const { id = '', score = '', role } = { ...within(constraint, 'rule')?.attributes, ...constraint.attributes }
-  const where = nodeOf(constraint) ?? 'one node'
+  const end = endOf(constraint)
+  const where = `${nodeOf(constraint) ?? 'one node'}${end === undefined ? '' : ` until ${printInstant(end)}`}`
   if (id.startsWith('cli-prefer') && !score.startsWith('-')) return `prefers ${where} (${id})`
   return `may not ${readRole(role) === promotedRole ? 'be promoted' : 'run'} on ${where} (${id})`
 }
@@ -101,8 +132,39 @@ export function withoutConstraints(root: Element, unwanted: (constraint: Element
 
 export function withLocation(root: Element, id: string, at: Placement & { node: string }, score: string): Element {
   const role = at.promoted ? promotedName(root) : 'Started'
-  const attributes = { id: freshId(root, id), rsc: at.resource, role, node: at.node, score }
-  return withSection(root, 'constraints', all => [...all, elementsAt(root).element('rsc_location', attributes)])
+  const { element } = elementsAt(root)
+  const own = { id: freshId(root, id), rsc: at.resource, role }
+  const location =
+    at.until === undefined
+      ? element('rsc_location', { ...own, node: at.node, score })
+      : element('rsc_location', own, [lifetimeRule(root, own.id, { ...at, until: at.until }, score)])
+  return withSection(root, 'constraints', all => [...all, location])
+}
+
+/**
+ * The ids are Pacemaker's. The rule repeats the role of its constraint, because the scheduler takes it from there, and would otherwise
+ * ban all instances of a clone instead of the promoted one.
+ */
+function lifetimeRule(
+  root: Element,
+  id: string,
+  at: Placement & { node: string; until: number },
+  score: string,
+): Element {
+  const { element } = elementsAt(root)
+  const idFor = (ofBan: string, ofMove: string): string =>
+    freshId(root, id.startsWith('cli-prefer-') ? `cli-prefer-${ofMove}-${at.resource}` : `${id}-${ofBan}`)
+  const role = at.promoted && { role: promotedName(root) }
+  return element('rule', { id: idFor('rule', 'rule'), score, 'boolean-op': 'and', ...role }, [
+    element('expression', {
+      id: idFor('expr', 'expr'),
+      attribute: '#uname',
+      operation: 'eq',
+      value: at.node,
+      type: 'string',
+    }),
+    element('date_expression', { id: idFor('lifetime', 'lifetime-end'), operation: 'lt', end: printInstant(at.until) }),
+  ])
 }
 
 /** Schemas before 3.7 know only the old name, and Pacemaker's tools validate what they read. */

@@ -7,6 +7,7 @@ import { memoised } from '../lookup.ts'
 import { type Configured, resourcesOf } from '../resources.ts'
 import { satellitesIn } from '../satellites.ts'
 import { agentLimitations, type ToolsOf } from './agents.ts'
+import { dateLimitations } from './dates.ts'
 import { descendants, differs, type Limitation, pairsOf, unsafe } from './limitation.ts'
 import { mistakesIn } from './mistakes.ts'
 import { withoutRemotes } from './on-ring.ts'
@@ -25,6 +26,7 @@ export function limitationsOf(given: Element, toolsOf: ToolsOf = () => []): read
     ...limitations,
     ...mistakesIn(document),
     ...optionLimitations(document),
+    ...dateLimitations(document),
     ...satelliteLimitations(document),
     ...resourceLimitations(document, toolsOf),
     ...ofElements,
@@ -82,8 +84,6 @@ function scoredIn({ configuration }: Document): ReadonlySet<string | undefined> 
 function elementLimitations(element: Element): readonly Limitation[] {
   const { name = '', value = '', interval = '' } = element.attributes
   switch (element.name) {
-    case 'date_expression':
-      return [unsafe(element, 'rules with dates are not supported: they do not follow the clock')]
     case 'nvpair':
       return ofSetting(element, name, value)
     case 'op':

@@ -2,17 +2,13 @@ import { readBoolean, readMs, readNumber } from '../../formats/cib/data-types.ts
 import { within } from '../../formats/cib/xml.ts'
 import { isTrue } from '../blocks.ts'
 import type { Document } from '../document.ts'
-import { differs, type Limitation, pairsOf, unsafe } from './limitation.ts'
+import { differs, type Limitation, pairsOf } from './limitation.ts'
 
 /** An option's names, a test for the values that matter, and a description of what Muster does instead. */
 type Option = readonly [names: string, matters: (value: string) => boolean, instead: string]
 
 const any = (): boolean => true
 const nonzero = (value: string): boolean => (readNumber(value) ?? 0) !== 0
-
-const refused: readonly Option[] = [
-  ['shutdown-lock', isTrue, 'the resources of a node that shuts down start elsewhere'],
-]
 
 /** Scheduler options are not listed, since Muster honours them. Nor are those for DC elections and files, which Muster lacks. */
 const ignored: readonly Option[] = [
@@ -45,11 +41,8 @@ export function optionLimitations(document: Document): readonly Limitation[] {
   return pairs.flatMap(({ at, name, value }) => {
     if (name === 'have-watchdog' && isTrue(value) && !selfFencing)
       return [differs(at, 'have-watchdog fences no node without stonith-watchdog-timeout')]
-    const among = (options: readonly Option[]) =>
-      options.filter(([names, matters]) => names.split(' ').includes(name) && matters(value))
-    return [
-      ...among(refused).map(([, , instead]) => unsafe(at, `${name} is not supported: ${instead}`)),
-      ...among(ignored).map(([, , instead]) => differs(at, `${name} is ignored: ${instead}`)),
-    ]
+    return ignored
+      .filter(([names, matters]) => names.split(' ').includes(name) && matters(value))
+      .map(([, , instead]) => differs(at, `${name} is ignored: ${instead}`))
   })
 }

@@ -79,7 +79,7 @@ export function createEventLogger(node: Node, log: (entry: LogEntry) => void): E
     ...['Revised', 'Acknowledged', 'Superseded', 'InForce', 'Discarded', 'FencingFailed', 'FencedAlive'],
     ...['ShutdownEscalated', 'LeaseExpired', 'TicketStopped'],
     ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing', 'AttributeUpdated', 'Stale'],
-    ...['CompareParameters', 'CheckSpace', 'CheckStored', 'NoSpace'],
+    ...['CompareParameters', 'CheckSpace', 'CheckStored', 'NoSpace', 'ReadClock'],
     ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved'],
     // The cfg service logs these, or they are for its clients.
     ...['CfgAnswered', 'ShutdownProposed', 'ReloadOrdered', 'KeyChangeOrdered', 'KillOrdered', 'ShutdownOrdered'],

@@ -1,7 +1,9 @@
 import { promoted as promotedRole } from '../../../gen/policy/state.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
+import { printInstant, readDuration } from '../../formats/cib/dates.ts'
+import { printVerbatim } from '../../formats/cib/verbatim.ts'
 import { instancesOf } from '../../policy/edits/instances.ts'
-import { activeNodes, manualConstraints } from '../../policy/edits/placement.ts'
+import { activeNodes, endOf, manualConstraints } from '../../policy/edits/placement.ts'
 import { idOf, lineageOf } from '../../policy/edits/tree.ts'
 import { exit, ToolError } from './exit.ts'
 import { forceAction, forceOptions } from './force-action.ts'
@@ -46,8 +48,8 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
   const { flags } = call
   const command = lastOf(call, ...(Object.keys(commands) as (keyof typeof commands)[]))
   if (command === undefined) throw new ToolError(exit.usage, 'expected a command; --help lists them')
-  if ('lifetime' in flags)
-    throw new ToolError(exit.unimplemented, '--lifetime needs rules with dates, which are not supported')
+  if (flags.lifetime !== undefined && !readDuration(flags.lifetime))
+    throw new ToolError(exit.usage, `--lifetime: ${flags.lifetime} is not a duration of ISO 8601, such as PT30M`)
   const resource = flags.resource?.replace(/:\d+$/, '')
   if (resource !== undefined) requireResource(resource, target)
   const node = flags.node === undefined ? undefined : findNode(target.configuration(), flags.node)?.attributes.uname
@@ -61,8 +63,8 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
   }
   if (command === 'cleanup' || command === 'refresh')
     return report(await cleanUp(command === 'refresh', resource, node, flags, target))
-  // No constraint has a lifetime.
-  if (command === 'clear' && 'expired' in flags) return ''
+  if (command === 'clear' && 'expired' in flags)
+    return report(await removing(target, { do: 'resources-edit', action: 'clear-expired', resource, node }))
   if (resource === undefined) throw new ToolError(exit.usage, '--resource is required')
   const kind = lastOf(call, 'meta_attributes', 'utilization') ?? 'instance_attributes'
   switch (command) {
@@ -95,7 +97,15 @@ export const crmResource: Tool = defineTool(options, async (call, target) => {
       if (node === undefined) return report(await place('ban', resource, nodeToLeave(resource, target), flags, target))
       return report(await place(command, resource, node, flags, target))
     case 'clear':
-      return report(await place(command, resource, node, flags, target))
+      return report(
+        await removing(target, {
+          do: 'resources-edit',
+          action: 'clear',
+          resource,
+          node,
+          promoted: 'promoted' in flags,
+        }),
+      )
     default: {
       const limits = { checkLevel: flags['force-check'], timeout: timeoutOf(flags.timeout), force: 'force' in flags }
       return forceAction({ option: command, resource, ...limits }, target)
@@ -150,7 +160,7 @@ function nodeToLeave(resource: string, target: Target): string {
 }
 
 async function place(
-  action: 'move' | 'ban' | 'clear',
+  action: 'move' | 'ban',
   resource: string,
   node: string | undefined,
   flags: Flags,
@@ -158,22 +168,30 @@ async function place(
 ): Promise<string> {
   const cluster = target.cluster()
   const promoted = 'promoted' in flags
-  const request = { do: 'resources-edit', resource, promoted } as const
+  const request = { do: 'resources-edit', resource, promoted, lifetime: flags.lifetime } as const
   const [from, ...more] = action === 'move' && node ? activeNodes(target.withStatus(), { resource, promoted }) : []
   if (from !== undefined && from === node && more.length === 0)
     throw new ToolError(exit.exists, `${resource} is already ${promoted ? 'promoted' : 'active'} on ${node}`)
-  const constraints = () => manualConstraints(target.configuration())
-  const before = constraints().map(idOf)
+  const before = manualConstraints(target.configuration()).map(one => printVerbatim(one))
   await cluster.ask({ ...request, action, node })
   if (from !== undefined && 'force' in flags) await cluster.ask({ ...request, action: 'ban', node: from })
-  const after = constraints()
-  if (action === 'clear')
-    return before.flatMap(id => (after.some(one => idOf(one) === id) ? [] : `Removing constraint: ${id}\n`)).join('')
-  return after
-    .filter(one => idOf(one).startsWith('cli-ban-') && !before.includes(idOf(one)))
+  const made = manualConstraints(target.configuration()).filter(one => !before.includes(printVerbatim(one)))
+  const [end] = made.flatMap(one => endOf(one) ?? [])
+  if (end !== undefined) return `Migration will take effect until: ${printInstant(end)}\n`
+  return made
+    .filter(one => idOf(one).startsWith('cli-ban-'))
     .map(
       ({ attributes: a }) =>
         `WARNING: ${a.id} keeps ${a.rsc} from ${a.node} until it is cleared, even if no other node is left\n`,
     )
     .join('')
+}
+
+/** Makes an edit, and lists the moves and bans that it has removed. */
+async function removing(target: Target, request: Parameters<ReturnType<Target['cluster']>['ask']>[0]): Promise<string> {
+  const ids = (): string[] => manualConstraints(target.configuration()).map(idOf)
+  const before = ids()
+  await target.cluster().ask(request)
+  const after = ids()
+  return before.flatMap(id => (after.includes(id) ? [] : `Removing constraint: ${id}\n`)).join('')
 }

@@ -2,7 +2,7 @@ import { epoch, printableName, value } from './cib-requests.ts'
 import { type Field, flag, integer, optional, text, type Verbs } from './fields.ts'
 
 const editActions = [
-  ...['move', 'ban', 'clear', 'enable', 'disable', 'set', 'meta', 'utilization'],
+  ...['move', 'ban', 'clear', 'clear-expired', 'enable', 'disable', 'set', 'meta', 'utilization'],
   ...['attribute', 'property', 'standby', 'online', 'maintenance-on', 'maintenance-off'],
 ] as const
 type EditAction = (typeof editActions)[number]
@@ -35,6 +35,8 @@ export const operatorVerbs = {
     resource: optional(printableName),
     node,
     promoted: optional(flag),
+    /** For a move or ban. It counts from the request's arrival, by the node's clock. */
+    lifetime: optional(text('a duration of ISO 8601, such as PT30M', /^P[\dYMWDTHS]{2,80}$/)),
     values: optional(values),
     epoch: optional(epoch),
     dryRun: optional(flag),

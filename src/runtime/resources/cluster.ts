@@ -7,6 +7,7 @@ import { cibFrom, findingsIn, readCib } from '../../formats/cib/read-cib.ts'
 import { isSecretName, masked } from '../../formats/cib/secrets.ts'
 import { bare } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { withCalendar } from '../../policy/calendar.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { satellitesIn } from '../../policy/satellites.ts'
@@ -92,7 +93,7 @@ export function clusterOf(
     const at = input.nodes.findIndex(node => node.id === String(id) || node.name === name)
     return at < 0 ? [] : [[id, at] as const]
   })
-  const cluster = rec({ source: text, cib: input.cib, hosts: mapOf(hosts) }) as Cluster
+  const cluster = rec({ source: text, cib: withCalendar(input), hosts: mapOf(hosts) }) as Cluster
   const size = textOf(ClusterShape, cluster).length
   if (size <= maxCompiledBytes) return { cluster, diagnostics }
   const mib = (bytes: number) => `${Math.ceil(bytes / 2 ** 20)} MiB`

@@ -1,7 +1,9 @@
+import { calendarOf } from '../../../gen/cluster/calendar.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { cibFrom } from '../../formats/cib/read-cib.ts'
 import { bare, readVerbatim } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
+import { datesIn } from '../../policy/calendar.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
 import { type Configured, resourcesOf } from '../../policy/resources.ts'
 import type { Limitation } from '../../policy/support/limitation.ts'
@@ -17,13 +19,20 @@ interface Configuration {
   /** In the order of `cib.resources`. */
   readonly resources: readonly Configured[]
   readonly limitations: readonly Limitation[]
+  readonly hasDates: boolean
 }
 
 const cache = new Map<string, Configuration>()
 /** Enough for the CIBs before and after a change, in each of two simulated sites. */
 const cached = 4
 
-export function configurationOf({ source }: Pick<Cluster, 'source'>): Configuration | undefined {
+/** Its rules are evaluated at the same time as those of the compiled CIB. */
+export function configurationOf({ source, cib }: Cluster): Configuration | undefined {
+  const [found, time] = [parsed(source), calendarOf(cib)?.time]
+  return found && time ? { ...found, document: { ...found.document, now: time.utc, utcOffset: time.offset } } : found
+}
+
+function parsed(source: string): Configuration | undefined {
   const found = cache.get(source) ?? read(source)
   cache.delete(source)
   if (found) cache.set(source, found)
@@ -31,7 +40,7 @@ export function configurationOf({ source }: Pick<Cluster, 'source'>): Configurat
   return found
 }
 
-export const treeOf = (source: string): Element | undefined => configurationOf({ source })?.tree
+export const treeOf = (source: string): Element | undefined => parsed(source)?.tree
 
 function read(source: string): Configuration | undefined {
   const text = decrypted(source)
@@ -39,5 +48,11 @@ function read(source: string): Configuration | undefined {
   const { root } = cibFrom({ root: tree && bare(tree), diagnostics: [] }, text, 'CIB')
   if (!tree || !root) return undefined
   const document = documentOf(withoutRemotes(root).root, 0)
-  return { tree, document, resources: resourcesOf(document), limitations: limitationsOf(root) }
+  return {
+    tree,
+    document,
+    resources: resourcesOf(document),
+    limitations: limitationsOf(root),
+    hasDates: datesIn(document).length > 0,
+  }
 }

@@ -1,5 +1,7 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
+import type { LocalTime } from '../../../gen/policy/dates.ts'
 import type { Named } from '../../core/machine.ts'
+import { rec } from '../../core/value.ts'
 import type { System } from '../daemon/system.ts'
 import type { Clock } from '../host/clock.ts'
 import type { AgentSystem } from './agents/program.ts'
@@ -18,3 +20,9 @@ export interface ResourceContext {
 
 /** The wall-clock time in seconds since 1970, the unit that the controller uses. */
 export const seconds = (clock: Clock): number => Math.floor(clock.wall() / 1000)
+
+/** The wall-clock time, with the offset of this machine's time zone. */
+export function localTime(clock: Clock): LocalTime {
+  const utc = seconds(clock)
+  return rec({ utc, offset: 0 - Math.round(60 * new Date(utc * 1000).getTimezoneOffset()) })
+}

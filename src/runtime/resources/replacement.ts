@@ -1,3 +1,4 @@
+import { calendarOf, evaluatedAt, timeOfCompilation } from '../../../gen/cluster/calendar.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { mayRun } from '../../../gen/cluster/outcomes.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
@@ -51,12 +52,13 @@ export function replacementOf(
   return { cluster, changed: changedIn(current, withTransient(cluster, current)), warnings: lines('warning') }
 }
 
-/** Rules may depend on transient attributes, which a change of the configuration leaves as they are. */
+/** Rules may depend on transient attributes and the time, which a change of the configuration leaves as they are. */
 function withTransient(cluster: Cluster, current: Cluster): Cluster {
   const nodes = cluster.cib.nodes.items.map(node =>
     rec({ ...node, transient: (current.cib.nodes.items.find(one => one.name === node.name) ?? node).transient }),
   )
-  return rec({ ...cluster, cib: rec({ ...cluster.cib, nodes: new List(nodes) }) }) as Cluster
+  const cib = rec({ ...cluster.cib, nodes: new List(nodes) }) as Cluster['cib']
+  return rec({ ...cluster, cib: evaluatedAt(cib, calendarOf(current.cib)?.time ?? timeOfCompilation) }) as Cluster
 }
 
 /**

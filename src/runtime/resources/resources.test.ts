@@ -31,6 +31,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     members: setOf([1]),
     vacant: mapOf([]),
     reports: mapOf([]),
+    locks: mapOf([]),
     attributes: mapOf([]),
     quorate: false,
   }

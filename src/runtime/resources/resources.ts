@@ -19,7 +19,7 @@ import { attributeRequests } from './attributes.ts'
 import type { Editor } from './cib/editor.ts'
 import { cibHandlers } from './cib/handlers.ts'
 import { configurationOf } from './configuration.ts'
-import { type ResourceContext, seconds } from './context.ts'
+import { localTime, type ResourceContext, seconds } from './context.ts'
 import { currentCib } from './current-cib.ts'
 import { departureRecorder } from './departure.ts'
 import { fenceRequests } from './fence-requests.ts'
@@ -107,6 +107,7 @@ export function createResources(options: ResourcesOptions): Resources {
       if (!released) onRelease()
       released = true
     },
+    ReadClock: () => sendSignal(rec({ kind: 'ClockRead', reading: localTime(clock) })),
     ShutdownEscalated: () => log('leaving', 'the shutdown is blocked: leaving uncleanly, so this node may be fenced'),
     FencedAlive: () => log('fencing', 'this node was reported as fenced and still runs: leaving the cluster'),
     LeaseExpired: signal =>

@@ -16,6 +16,7 @@ import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { configurationOf } from './configuration.ts'
 import { machineState } from './machines.ts'
 import { instanceOf } from './operations.ts'
+import { type Lock, locksOf } from './shutdown-locks.ts'
 
 type Values = Readonly<Record<string, string | number | boolean | null | undefined>>
 type Digests = (resource: string, outcome: Outcome) => Values
@@ -25,7 +26,8 @@ type Digests = (resource: string, outcome: Outcome) => Values
  * member of the ring stands for the DC. Call ids only give the order within one resource, and durations are not recorded.
  */
 export function withStatus(root: Element, node: Node, state: NodeState): Element {
-  const { replica, phase, quorate, attributes: written } = machineState(node, state, 'Controller') as ControllerState
+  const view = machineState(node, state, 'Controller') as ControllerState
+  const { replica, phase, quorate, attributes: written } = view
   const { cib, hosts } = replica.cluster
   const listed = childrenOf(within(root, 'configuration', 'nodes'), 'node').map(one => one.attributes)
   const ids = cib.nodes.items.map(
@@ -34,18 +36,22 @@ export function withStatus(root: Element, node: Node, state: NodeState): Element
   )
   const scheduled = withTransientAttributes(replica.cluster, written).cib.nodes.items
   const transient = attributesOf(node, state)
+  const locks = locksOf(view)
   const states = withoutOldRoutes(cib).nodes.items.flatMap((entry, at) =>
     nodeState(
       entry,
       ids[at] ?? '',
       transientOf(entry, transient, cib.now),
       digestsOn(replica.cluster, scheduled[at] ?? entry),
+      locks.filter(one => one.node === entry.name),
     ),
   )
   const tickets = [...cib.tickets].map(([id, standby]) =>
     element('ticket_state', { id, granted: true, standby: standby || undefined }),
   )
-  const status = element('status', {}, [...states, ...(tickets.length > 0 ? [element('tickets', {}, tickets)] : [])])
+  // Dry runs and `muster policy` evaluate date rules in the cluster's time zone.
+  const zone = { 'utc-offset': view.time?.offset || undefined }
+  const status = element('status', zone, [...states, ...(tickets.length > 0 ? [element('tickets', {}, tickets)] : [])])
   const attributes = {
     ...root.attributes,
     'have-quorum': Number(phase === 'Waiting' ? quorate : cib.quorate),
@@ -76,7 +82,13 @@ function transientOf(entry: NodeEntry, all: readonly TransientAttribute[], now: 
 }
 
 /** Empty for a node that the cluster has never seen. */
-function nodeState(entry: NodeEntry, id: string, transient: Values, digests: Digests): Element[] {
+function nodeState(
+  entry: NodeEntry,
+  id: string,
+  transient: Values,
+  digests: Digests,
+  locks: readonly Lock[],
+): Element[] {
   const { name: uname, peer } = entry
   if (!peer) return []
   const { member, online, join, expected, histories } = peer
@@ -87,9 +99,17 @@ function nodeState(entry: NodeEntry, id: string, transient: Values, digests: Dig
   return [
     element('node_state', { id, uname, in_ccm: member > 0, crmd: online > 0 ? 'online' : 'offline', join, expected }, [
       element('transient_attributes', { id }, [element('instance_attributes', { id: `status-${id}` }, pairs)]),
-      element('lrm', { id }, [element('lrm_resources', {}, resources)]),
+      element('lrm', { id }, [element('lrm_resources', {}, locks.reduce(withLock, resources))]),
     ]),
   ]
+}
+
+/** A node that is offline has no history of a stopped resource, so the lock gets an empty one. */
+function withLock(histories: Element[], { resource, since }: Lock): Element[] {
+  const { name: id, class: standard, provider, type } = resource
+  const old = histories.find(one => one.attributes.id === id)
+  const values = { id, class: standard, provider: provider || undefined, type, 'shutdown-lock': since }
+  return [...histories.filter(one => one !== old), element('lrm_resource', values, old?.children)]
 }
 
 /** A placeholder for the UUID of the DC's controller in transition keys. */

@@ -32,6 +32,7 @@ function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object 
     members: setOf([1, 2]),
     attributes: mapOf([]),
     reports: mapOf([[1, rec({ rebooting: mapOf([]), since: 0 })]] as const),
+    locks: mapOf([]),
     ...state,
   }
   const found = resourcesStatus(node, [{}, controller as unknown as ControllerState, scheduler] as unknown as NodeState)

@@ -30,10 +30,11 @@ import { obstacleText } from './nodelist.ts'
 import { abridgedList } from './remote/dispatch.ts'
 import { awaitedSatellites, satelliteNotes } from './remote/nodes.ts'
 import { conflictText } from './revisions.ts'
+import { lockNotes } from './shutdown-locks.ts'
 import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { fullDiskNotes } from './storage.ts'
 import { unsupportedNotes } from './unsupported.ts'
-import { upgradeNotes, versionNotes } from './versions.ts'
+import { olderMemberNotes, upgradeNotes, versionNotes } from './versions.ts'
 import { watchdogNotes } from './watchdog/notes.ts'
 
 export type { FailedOperation, ResourceStatus } from './status-resources.ts'
@@ -127,6 +128,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     notes: [
       ...versions,
       ...(phase === 'Acting' ? upgradeNotes(replicator?.protocol) : []),
+      ...olderMemberNotes(node, state, replica.cluster),
       ...nodesBeingRebooted(reports).items.map(
         id =>
           `${nameOf(id)} has rejoined while it is being fenced. It counts as in standby until the fence device has answered`,
@@ -134,6 +136,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...fullDiskNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
+      ...lockNotes(controller),
       ...watchdogNotes(node, state),
       ...satelliteNotes(node, state, replica.cluster),
       ...(phase === 'Waiting' && (versions.length > 0 || nodes.every(one => one.peer === null))

@@ -19,6 +19,10 @@ const option = (name: string, value: string) =>
 const scored = `<nodes><node id="1" uname="alpha">${parameters({ 'master-r': '10' })}</node></nodes>`
 const op = (attributes: string) => cib(trial('r', `<operations><op interval="9s" ${attributes}/></operations>`))
 
+const dateSpec = (ranges: string) => `<date_expression operation="date_spec"><date_spec ${ranges}/></date_expression>`
+const dated = (set: string, name: string, expression = dateSpec('hours="9-16"')) =>
+  `<${set}><rule>${expression}</rule><nvpair name="${name}" value="10"/></${set}>`
+
 function verdict(text: string, admission: Admission = {}): string {
   const { cluster, diagnostics } = clusterOf(text, 'CIB', members, admission)
   return `${cluster ? 'accepted' : 'refused'} ${diagnostics.map(one => one.code)}`.trim()
@@ -30,7 +34,6 @@ test.each(
     'a bundle': cib('<bundle id="b"/>'),
     'a remote node': cib(agent('ocf:pacemaker:remote')),
     'a guest node': cib(trial('vm', meta({ 'remote-node': 'guest' }))),
-    'shutdown-lock': option('shutdown-lock', 'true'),
     sbd: cib(agent('stonith::fence_sbd')),
     'a Linux-HA plugin': cib(agent('stonith::external/ssh')),
     nagios: cib(agent('nagios::check_tcp')),
@@ -40,11 +43,12 @@ test.each(
     ),
     'promotable drbd, even with scores': cib(promotable(agent('ocf:linbit:drbd')), scored),
     cibsecret: cib(trial('r', parameters({ passwd: 'lrm://' }))),
-    'a date': cib(
-      trial(
-        'r',
-        '<meta_attributes><rule><date_expression operation="gt" start="2020-01-01"/></rule></meta_attributes>',
-      ),
+    'an invalid date': cib(trial('r', dated('meta_attributes', 'x', '<date_expression operation="gt" start="May"/>'))),
+    'the moon': cib(trial('r', dated('meta_attributes', 'x', dateSpec('moon="4"')))),
+    'hours that are no range': cib(trial('r', dated('meta_attributes', 'x', dateSpec('hours="9,10"')))),
+    'a dated watchdog timeout': cib('').replace(
+      '<configuration>',
+      `<configuration><crm_config>${dated('cluster_property_set', 'stonith-watchdog-timeout')}</crm_config>`,
     ),
   }),
 )('%s is refused, unless it may be stored', (_, text) => {
@@ -64,6 +68,8 @@ test.each(
 test.each(
   Object.entries({
     ping: cib(agent('ocf:pacemaker:ping')),
+    'shutdown-lock': option('shutdown-lock', 'true'),
+    'a date': cib(trial('r', dated('instance_attributes', 'x'))),
     'promotable redis': cib(promotable(agent('ocf:heartbeat:redis'))),
     'a watchdog timeout': option('stonith-watchdog-timeout', '10s'),
     'a watchdog timeout from sbd': option('fencing-watchdog-timeout', '-1'),

@@ -1,3 +1,4 @@
+import { calendarOf } from '../../../gen/cluster/calendar.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { isSubjectToVeto, vetoOn } from '../../../gen/cluster/vetoes.ts'
 import { List, mapOf } from '../../core/value.ts'
@@ -11,7 +12,17 @@ import { configurationOf } from './configuration.ts'
 
 /** The notes for the status, which cover only unsafe limitations. */
 export function unsupportedNotes(cluster: Cluster): readonly string[] {
-  return (configurationOf(cluster)?.limitations ?? []).filter(one => one.unsafe).map(noteOf)
+  return [
+    ...(configurationOf(cluster)?.limitations ?? []).filter(one => one.unsafe).map(noteOf),
+    ...frozenDates(cluster),
+  ]
+}
+
+/** An earlier release compiled date expressions to their truth in 1970. */
+function frozenDates(cluster: Cluster): readonly string[] {
+  return calendarOf(cluster.cib) === null && configurationOf(cluster)?.hasDates
+    ? ['An earlier release has stored this CIB, so its date rules do not follow the clock until the next change']
+    : []
 }
 
 function noteOf({ at, message, blocks }: Limitation): string {

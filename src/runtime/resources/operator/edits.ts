@@ -1,6 +1,7 @@
+import { afterDuration, readDuration } from '../../../formats/cib/dates.ts'
 import { printVerbatim } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
-import { banned, cleared, moved, type Placement } from '../../../policy/edits/placement.ts'
+import { banned, cleared, moved, type Placement, withoutExpired } from '../../../policy/edits/placement.ts'
 import { disabled, enabled, inMaintenance } from '../../../policy/edits/roles.ts'
 import { withStandby } from '../../../policy/edits/standby.ts'
 import { type Edit, nodeIn, unameOf } from '../../../policy/edits/tree.ts'
@@ -26,12 +27,12 @@ export function asChange(edit: Edit, prepare: Edit = root => root): EditRequest[
   }
 }
 
-export function editRequestOf(command: EditCommand, withStatus: Edit): EditRequest {
+export function editRequestOf(command: EditCommand, withStatus: Edit, now: number): EditRequest {
   const placing = command.action === 'move' || command.action === 'ban'
   return {
     summary: summaryOf(command),
     epoch: command.epoch,
-    change: asChange(root => edited(root, command), placing ? withStatus : undefined),
+    change: asChange(root => edited(root, command, now), placing ? withStatus : undefined),
   }
 }
 
@@ -50,7 +51,7 @@ const valueSets: Readonly<Record<'set' | 'meta' | 'utilization', ValueSet>> = {
   utilization: 'utilization',
 }
 
-function edited(root: Element, command: EditCommand): Element {
+function edited(root: Element, command: EditCommand, now: number): Element {
   const { action } = command
   function needed<K extends 'resource' | 'node' | 'values'>(field: K): NonNullable<EditCommand[K]> {
     const given = command[field]
@@ -58,7 +59,12 @@ function edited(root: Element, command: EditCommand): Element {
     return given as NonNullable<EditCommand[K]>
   }
   const node = (): string => unameOf(nodeIn(root, needed('node')))
-  const placement = (): Placement => ({ resource: needed('resource'), node: command.node, promoted: command.promoted })
+  const placement = (): Placement => ({
+    resource: needed('resource'),
+    node: command.node,
+    promoted: command.promoted,
+    until: command.lifetime === undefined ? undefined : endOfLifetime(command.lifetime, now),
+  })
   const withEach = (set: (cib: Element, pair: Pair) => Element): Element =>
     Object.entries(needed('values')).reduce((cib, [name, value]) => set(cib, { name, value }), root)
   switch (action) {
@@ -68,6 +74,8 @@ function edited(root: Element, command: EditCommand): Element {
       return banned(root, placement())
     case 'clear':
       return cleared(root, placement())
+    case 'clear-expired':
+      return withoutExpired(root, command, now)
     case 'enable':
       return enabled(root, needed('resource'))
     case 'disable':
@@ -87,6 +95,18 @@ function edited(root: Element, command: EditCommand): Element {
     case 'maintenance-off':
       return withMaintenance(root, command, action === 'maintenance-on')
   }
+}
+
+/** A date in the CIB has a year of four digits. */
+const endOfDates = Date.UTC(10_000, 0) / 1000
+
+function endOfLifetime(lifetime: string, now: number): number {
+  const duration = readDuration(lifetime)
+  const end = duration ? afterDuration(now, duration) : Number.NaN
+  if (end < endOfDates) return end
+  throw new WrongRequest(
+    `the lifetime ${lifetime} is ${duration ? 'too long' : 'not a duration of ISO 8601, such as PT30M'}`,
+  )
 }
 
 /** Sets or clears maintenance for a resource, a node or the whole cluster. */

@@ -3,7 +3,7 @@ import type { Element } from '../../../formats/cib/xml.ts'
 import type { Handlers } from '../../daemon/service.ts'
 import { defaultWaitMs } from '../../protocol/operator-requests.ts'
 import { entryIn } from '../cluster.ts'
-import type { ResourceContext } from '../context.ts'
+import { type ResourceContext, seconds } from '../context.ts'
 import { machineState } from '../machines.ts'
 import type { Requests, RequestsOptions } from '../requests.ts'
 import { isIdle, type ResourcesStatus, resourcesStatus } from '../status.ts'
@@ -42,7 +42,7 @@ export function operatorRequests(
 
   const requests: Handlers = {
     'resources-edit': ({ dryRun, ...command }) =>
-      (dryRun ? editor.preview : editor.edit)(editRequestOf(command, context.withStatus)),
+      (dryRun ? editor.preview : editor.edit)(editRequestOf(command, context.withStatus, seconds(system.clock))),
     'resources-wait': ({ timeout = defaultWaitMs }) => idle(context, timeout),
     'resources-restart': async ({ resource, node: named, timeout = defaultWaitMs, dryRun }) => {
       const placement = { resource, node: named && (entryIn(cluster(), Number(named))?.name ?? named) }

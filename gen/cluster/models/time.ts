@@ -1,0 +1,449 @@
+// Written by `npm run gen` from spec/cluster/models/time.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, concat, emptySet, has, union, without } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { calendarOf, timeOfCompilation } from '../../cluster/calendar.ts'
+import type { CleanupRequest } from '../../cluster/cleanup.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Ask,
+  AskShape,
+  type ClockRead,
+  ClockReadShape,
+  type Cluster,
+  type Order,
+  type Planned,
+  PlannedShape,
+  type ReadClock,
+  ReadClockShape,
+} from '../../cluster/messages.ts'
+import { set, sized, value, withOption } from '../../cluster/models/cibs.ts'
+import type { Calendar, Constraint, Location } from '../../policy/cib.ts'
+import { type DateExpression, type Instant, type LocalTime, holdsAt } from '../../policy/dates.ts'
+import type { Rule, Value } from '../../policy/values.ts'
+
+/**
+ * Date rules and shutdown locks (`cluster/controller/time`), on nodes whose clocks differ and advance independently.
+ */
+
+const file = 'spec/cluster/models/time.mu'
+const { int } = partialOps(file)
+
+/** Ten seconds pass on the clock of one node. (spec/cluster/models/time.mu:23) */
+export type Elapse = Rec & { readonly kind: 'Elapse' }
+
+/** An operator refreshes `web` on node 1. (spec/cluster/models/time.mu:25) */
+export type RefreshFirst = Rec & { readonly kind: 'RefreshFirst' }
+
+export const ElapseShape: RecordShape = { kind: 'record', name: 'Elapse', tag: true, fields: [] }
+
+export const RefreshFirstShape: RecordShape = { kind: 'record', name: 'RefreshFirst', tag: true, fields: [] }
+
+const Instant$ = maker<Instant>('seconds', 'local')
+const Period$ = maker<DateExpression>('kind', 'since', 'until')
+const Attribute$ = maker<Rule>('kind', 'name', 'test', 'than', 'as')
+const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
+const Dated$ = maker<Rule>('kind', 'expression', 'holds')
+const All$ = maker<Rule>('kind', 'parts')
+const Places$ = maker<Constraint>('kind', '_1')
+const Calendar$ = maker<Calendar>('dates', 'parameters', 'time')
+const DateRules$ = maker<Constraint>('kind', '_1')
+const LocalTime$ = maker<LocalTime>('utc', 'offset')
+const ClockRead$ = maker<ClockRead>('kind', 'reading')
+const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
+const CleanUp$ = maker<Order>('kind', 'cleanup')
+const Ask$ = maker<Ask>('kind', 'id', 'order')
+
+export const lifetime: DateExpression = Period$({
+  kind: 'Period',
+  since: Instant$({ seconds: 500, local: false }),
+  until: Instant$({ seconds: 1005, local: false }),
+})
+
+/**
+ * `web` is banned from the first node during `lifetime`, and runs there otherwise.
+ * (spec/cluster/models/time.mu:59)
+ */
+export function bannedForAWhile(given2: Cluster): Cluster {
+  let given3: Cluster = given2
+  const onFirst = Attribute$({
+    kind: 'Attribute',
+    name: '#uname',
+    test: 'Equal',
+    than: value('a', null, null),
+    as: 'Text',
+  })
+  const preference = Location$({
+    name: 'a',
+    resource: 0,
+    role: 0,
+    rule: onFirst,
+    score: 100,
+    attribute: null,
+    discovery: 'always',
+  })
+  const during = All$({
+    kind: 'All',
+    parts: List.of<Rule>(onFirst, Dated$({ kind: 'Dated', expression: lifetime, holds: false })),
+  })
+  given3 = alter(given3, {
+    cib: alter(given3.cib, {
+      constraints: List.of<Constraint>(
+        Places$({ kind: 'Places', _1: preference }),
+        Places$({ kind: 'Places', _1: alter(preference, { name: 'ban', rule: during, score: -1000000 }) }),
+        DateRules$({
+          kind: 'DateRules',
+          _1: Calendar$({
+            dates: setOf<DateExpression>([lifetime]),
+            parameters: emptySet<string>(),
+            time: timeOfCompilation,
+          }),
+        }),
+      ),
+    }),
+  })
+  return given3
+}
+
+/** spec/cluster/models/time.mu:148 */
+export function locking(count: number, limitMs: number): Cluster {
+  let cluster: Cluster = withOption(sized(count), 'shutdown-lock', true)
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, {
+      settings: concat(
+        set(mapOf<string, Value>([['shutdown-lock-limit', value('', null, limitMs)]])),
+        cluster.cib.settings,
+      ),
+    }),
+  })
+  return cluster
+}
+
+export interface WallClockConfig {
+  /** By how many seconds the clock is set back at each start of the daemon but the first. */
+  readonly setBack: number
+}
+
+export interface WallClockState {
+  readonly elapsed: number
+  readonly started: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type WallClockGiven = Given<WallClockConfig>
+type WallClockReading = Reading<WallClockConfig, WallClockState>
+type WallClockWork = Work<WallClockConfig, WallClockState>
+
+/** The state before `start`. */
+function freshOfWallClock(): WallClockState {
+  return {
+    elapsed: 0,
+    started: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfWallClock(state: WallClockState): Open<WallClockState> {
+  return {
+    elapsed: state.elapsed,
+    started: state.started,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfWallClock(name: string): Reaction<WallClockWork> {
+  return match<string, Reaction<WallClockWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('Elapse', () => x => onElapse(x))
+    .with('ReadClock', () => x => onReadClock(x))
+    .with('RefreshFirst', () => x => onRefreshFirst(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/time.mu:37 */
+function onStart(x: WallClockWork): void {
+  const { config, state } = x
+  if (x.asked(0, state.started)) {
+    state.elapsed = x.wrote(1, int(state.elapsed - config.setBack, '38:29'))
+  }
+  state.started = x.wrote(2, true)
+}
+
+/** spec/cluster/models/time.mu:41 */
+function onElapse(x: WallClockWork): void {
+  const { state } = x
+  state.elapsed = x.wrote(3, int(state.elapsed + 10, '41:26'))
+}
+
+/** spec/cluster/models/time.mu:42 */
+function onReadClock(x: WallClockWork): void {
+  x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: shown(x), offset: 0 }) }))
+}
+
+/** spec/cluster/models/time.mu:43 */
+function onRefreshFirst(x: WallClockWork): void {
+  x.emit(Ask$({
+    kind: 'Ask',
+    id: -1,
+    order: CleanUp$({
+      kind: 'CleanUp',
+      cleanup: CleanupRequest$({ resource: 'web', node: 1, alone: false, refresh: true, task: null, interval: null }),
+    }),
+  }))
+}
+
+/** spec/cluster/models/time.mu:36 */
+function shown({ state }: WallClockReading): number {
+  return int(1000 + state.elapsed, '36:21')
+}
+
+const settingsOfWallClock: Settings<WallClockConfig> = {
+  fields: [
+    { name: 'setBack', shape: { kind: 'int' }, optional: true },
+  ],
+  defaults: {
+    setBack: () => 0,
+  },
+  requires: [],
+}
+
+const sitesOfWallClock: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 38, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 38, column: 18, text: 'elapsed := elapsed - config.setBack', field: 'elapsed' },
+  /* 2 */ { kind: 'assign', file, line: 39, column: 5, text: 'started := true', field: 'started' },
+  /* 3 */ { kind: 'assign', file, line: 41, column: 15, text: 'elapsed := elapsed + 10', field: 'elapsed' },
+]
+
+const rulesOfWallClock: Rules<WallClockConfig, WallClockState> = {
+  state: [
+    { name: 'elapsed', shape: { kind: 'int' }, durable: true },
+    { name: 'started', shape: { kind: 'bool' }, durable: true },
+  ],
+  fresh: freshOfWallClock,
+  react: reactOfWallClock,
+  draft: (before, write) => produce<WallClockState, Open<WallClockState>>(before, write),
+}
+
+/** spec/cluster/models/time.mu:27 */
+export const WallClock: Machine<WallClockConfig, WallClockState, {
+  hears: Elapse | ReadClock | RefreshFirst,
+  emits: ClockRead | Ask,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'WallClock',
+  module: 'cluster/models/time',
+  hash: '2e4375d8fc548210bad89c316a70b72255f108423b176cdcc57842689de1f8ff',
+  config: settingsOfWallClock.fields,
+  phases: [],
+  state: rulesOfWallClock.state,
+  timers: [],
+  receives: [],
+  hears: [ElapseShape, ReadClockShape, RefreshFirstShape],
+  sends: [],
+  emits: [ClockReadShape, AskShape],
+  sites: sitesOfWallClock,
+  rules: rulesOfWallClock,
+  configure: (self, given) => configure(settingsOfWallClock, self, given),
+  initial: (context, kept) => firstState(rulesOfWallClock, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfWallClock, context, state, input, watch),
+  quick: quickStep(rulesOfWallClock, copyOfWallClock),
+}
+
+export interface RuleTimesConfig {}
+
+export interface RuleTimesState {
+  /** The nodes that have computed a transition after the end of `lifetime`, since their daemon started. */
+  readonly past: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type RuleTimesGiven = Given<RuleTimesConfig>
+type RuleTimesReading = Reading<RuleTimesConfig, RuleTimesState>
+type RuleTimesWork = Work<RuleTimesConfig, RuleTimesState>
+
+/** The state before `start`. */
+function freshOfRuleTimes(): RuleTimesState {
+  return {
+    past: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfRuleTimes(state: RuleTimesState): Open<RuleTimesState> {
+  return {
+    past: state.past,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfRuleTimes(name: string): Reaction<RuleTimesWork> {
+  return match<string, Reaction<RuleTimesWork>>(name)
+    .with('start', () => () => {})
+    .with('Planned', () => (x, { body, at }) => onPlanned(x, body as Planned, at))
+    .with('crash', () => (x, { at }) => onCrash(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/time.mu:84 */
+function onPlanned(x: RuleTimesWork, { cluster }: Planned, node: NodeId): void {
+  const { state } = x
+  if (!x.asked(0, calendarOf(cluster.cib) !== null)) return x.refuse(0) // the CIB has no date rules
+  const calendar = calendarOf(cluster.cib)
+  if (calendar !== null) {
+    x.assert(1, 'clockWasRead', !same(calendar.time, timeOfCompilation))
+    x.assert(2, 'staysExpired', !has(state.past, node) || !holdsAt(lifetime, calendar.time))
+    if (x.asked(3, !holdsAt(lifetime, calendar.time))) {
+      state.past = x.wrote(4, union(state.past, setOf<NodeId>([node])))
+    }
+  } else {}
+}
+
+/** spec/cluster/models/time.mu:90 */
+function onCrash(x: RuleTimesWork, node: NodeId): void {
+  const { state } = x
+  state.past = x.wrote(5, without(state.past, setOf<NodeId>([node])))
+}
+
+const settingsOfRuleTimes: Settings<RuleTimesConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfRuleTimes: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 85, column: 10, text: 'calendarOf(cluster.cib) is Some(calendar)', reason: 'the CIB has no date rules' },
+  /* 1 */ { kind: 'assert', file, line: 86, column: 26, text: 'calendar.time != timeOfCompilation' },
+  /* 2 */ { kind: 'assert', file, line: 87, column: 26, text: 'node not in past or not holdsAt(lifetime, calendar.time)' },
+  /* 3 */ { kind: 'if', file, line: 88, column: 8, text: 'not holdsAt(lifetime, calendar.time)' },
+  /* 4 */ { kind: 'assign', file, line: 88, column: 47, text: 'past := past + { node }', field: 'past' },
+  /* 5 */ { kind: 'assign', file, line: 90, column: 22, text: 'past := past - { node }', field: 'past' },
+]
+
+const rulesOfRuleTimes: Rules<RuleTimesConfig, RuleTimesState> = {
+  state: [
+    { name: 'past', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfRuleTimes,
+  react: reactOfRuleTimes,
+  draft: (before, write) => produce<RuleTimesState, Open<RuleTimesState>>(before, write),
+}
+
+/** Watches the time as of which transitions are computed. (spec/cluster/models/time.mu:79) */
+export const RuleTimes: Machine<RuleTimesConfig, RuleTimesState> = {
+  kind: 'monitor',
+  name: 'RuleTimes',
+  module: 'cluster/models/time',
+  hash: 'f4f863fe80d52c4d3921b5b15f0c8b3e23bae0fea28af70622f04e98104a6e0c',
+  config: settingsOfRuleTimes.fields,
+  phases: [],
+  state: rulesOfRuleTimes.state,
+  timers: [],
+  receives: [],
+  hears: [PlannedShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  sends: [],
+  emits: [],
+  sites: sitesOfRuleTimes,
+  rules: rulesOfRuleTimes,
+  configure: (self, given) => configure(settingsOfRuleTimes, self, given),
+  initial: (context, kept) => firstState(rulesOfRuleTimes, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfRuleTimes, context, state, input, watch),
+  quick: quickStep(rulesOfRuleTimes, copyOfRuleTimes),
+}
+
+export interface OnlyVersion4Config {}
+
+export interface OnlyVersion4State {
+  readonly armed: SortedSet<Named>
+}
+
+type OnlyVersion4Given = Given<OnlyVersion4Config>
+type OnlyVersion4Reading = Reading<OnlyVersion4Config, OnlyVersion4State>
+type OnlyVersion4Work = Work<OnlyVersion4Config, OnlyVersion4State>
+
+/** The state before `start`. */
+function freshOfOnlyVersion4(): OnlyVersion4State {
+  return {
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfOnlyVersion4(state: OnlyVersion4State): Open<OnlyVersion4State> {
+  return {
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfOnlyVersion4(name: string): Reaction<OnlyVersion4Work> {
+  return match<string, Reaction<OnlyVersion4Work>>(name)
+    .with('start', () => () => {})
+    .with('Announce', () => (x, { body, at }) => onAnnounce(x, body as Announce, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/time.mu:199 */
+function onAnnounce(x: OnlyVersion4Work, { word: msg }: Announce, node: NodeId): void {
+  x.assert(0, 'understood', !(msg.kind === 'CarriedOver' || msg.kind === 'TimeReached'))
+}
+
+const settingsOfOnlyVersion4: Settings<OnlyVersion4Config> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfOnlyVersion4: readonly Site[] = [
+  /* 0 */ { kind: 'assert', file, line: 200, column: 24, text: 'not (msg is CarriedOver(_, _) or msg is TimeReached(_, _))' },
+]
+
+const rulesOfOnlyVersion4: Rules<OnlyVersion4Config, OnlyVersion4State> = {
+  state: [],
+  fresh: freshOfOnlyVersion4,
+  react: reactOfOnlyVersion4,
+  draft: (before, write) => produce<OnlyVersion4State, Open<OnlyVersion4State>>(before, write),
+}
+
+/** Watches for the messages of version 5. (spec/cluster/models/time.mu:198) */
+export const OnlyVersion4: Machine<OnlyVersion4Config, OnlyVersion4State> = {
+  kind: 'monitor',
+  name: 'OnlyVersion4',
+  module: 'cluster/models/time',
+  hash: '444eca809ae09a4954c906db210e1a75562ffdc638e1563f3073f1c74b56bf8e',
+  config: settingsOfOnlyVersion4.fields,
+  phases: [],
+  state: rulesOfOnlyVersion4.state,
+  timers: [],
+  receives: [],
+  hears: [AnnounceShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfOnlyVersion4,
+  rules: rulesOfOnlyVersion4,
+  configure: (self, given) => configure(settingsOfOnlyVersion4, self, given),
+  initial: (context, kept) => firstState(rulesOfOnlyVersion4, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfOnlyVersion4, context, state, input, watch),
+  quick: quickStep(rulesOfOnlyVersion4, copyOfOnlyVersion4),
+}

@@ -1,0 +1,122 @@
+/// The controller's agreement on the time, which date rules (`cluster/calendar`) and shutdown locks (`cluster/shutdown-locks`) need.
+///
+/// Only the *senior* member's clock counts: that of the member that has been in the cluster longest, which Pacemaker would elect as its
+/// DC. A node that boots with a wrong clock therefore changes nothing. The senior reads its clock (`ReadClock`) when a rule may change
+/// or a lock may expire, and multicasts the reading (`TimeReached`) if it makes a difference. All members apply it at the same point of
+/// the total order, so skewed clocks can make a change early or late, but cannot make members disagree.
+///
+/// After a new ring or a change of the configuration, a CIB with date rules gets no transition until a reading has been delivered.
+/// A new ring takes the last time and the locks from its senior (`Carryover`). `cluster/models/time` has the models.
+
+use policy/cib: Cib
+use policy/dates: LocalTime
+use policy/state: SchedulerState
+use cluster/calendar: calendarOf, evaluatedAt, isOutdatedAt, timeAfter, timeOfCompilation, timedProtocol,
+  upcomingChanges
+use cluster/cleanup: CleanupRequest, covers
+use cluster/shutdown-locks: ShutdownLocks, datedAt, expiredAt, expiriesOf, locksAfter, locksInForce
+use cluster/versions: protocolVersion
+use cluster/messages: Announce, Carryover, ClockRead, ProtocolAgreed, ReadClock
+
+part of Controller {
+  state {
+    /// The version of the controllers' protocol that this ring uses.
+    version: int = protocolVersion
+    /// The cluster's time: the last reading that was delivered.
+    time: LocalTime? = None
+    locks: ShutdownLocks = {}
+    /// What the members have brought to a new ring, until its status is built.
+    carried: map<Node, Carryover> = {}
+  }
+  state in Acting {
+    /// Transitions are suspended until `TimeReached`.
+    awaitingTime: bool = false
+  }
+  /// The senior's next reading. It comes at least once a minute, since the clock may be set, or its zone's offset may change.
+  timer nextReading = 60s
+
+  fn senior(): Node = first([n for n in keys(reports) by reports[n].since, n]) ?? self
+  /// A CIB with its date rules evaluated at the cluster's time.
+  fn atClusterTime(cib: Cib): Cib = evaluatedAt(cib, time ?? timeOfCompilation)
+
+  // ---------------------------------------------------------------- a new ring
+
+  on ProtocolAgreed(protocol) { version := protocol }
+
+  routine sendCarryover() {
+    when version >= timedProtocol and (time != None or locks != {}) else "there is nothing that all members could read"
+    emit Announce(msg: CarriedOver(ring, carryover: Carryover(time: time, locks: locks)))
+  }
+
+  routine adoptCarryover() {
+    let adopted = get(carried, senior()) ?? Carryover(time: None, locks: {})
+    time := adopted.time
+    locks := adopted.locks
+    carried := {}
+    replica.cluster.cib := atClusterTime(replica.cluster.cib)
+    awaitTime(replica.cluster.cib)
+  }
+
+  // ---------------------------------------------------------------- readings
+
+  /// `cib` is, or is about to become, the configuration.
+  routine awaitTime(cib: Cib) {
+    when phase == Acting and (calendarOf(cib) != None or locks != {}) else "nothing depends on the time"
+    awaitingTime := calendarOf(cib) != None
+    requestReading()
+  }
+
+  routine requestReading() {
+    if self == senior() { emit ReadClock }
+  }
+  on nextReading {
+    if phase == Acting { requestReading() }
+  }
+
+  on ClockRead(reading) {
+    when phase == Acting and self == senior() else "the ring has changed since the request"
+    let cib = replica.cluster.cib
+    let now = timeAfter(time, reading)
+    let dated = datedAt(locks, now.utc)
+    if awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {} {
+      emit Announce(msg: TimeReached(ring, reading: reading))
+    }
+    when calendarOf(cib) != None or expiriesOf(cib, dated) != {} else "nothing depends on the time"
+    let upcoming = upcomingChanges(cib, now) + { t for _, t in expiriesOf(cib, dated) where t > now.utc }
+    arm nextReading for (min(upcoming + { reading.utc + 60 }) - reading.utc) * 1s
+  }
+
+  /// A rule that changes its truth has the effects of a change of the configuration.
+  routine reachTime(reading: LocalTime) {
+    let now = timeAfter(time, reading)
+    time := Some(now)
+    awaitingTime := false
+    locks := datedAt(locks, now.utc)
+    unlock(expiredAt(replica.cluster.cib, locks, now.utc))
+    if isOutdatedAt(replica.cluster.cib, now) { reconfigure(replica.cluster, {}) }
+  }
+
+  // ---------------------------------------------------------------- shutdown locks
+
+  /// Records the locks of a new transition. If it still had a lock that has now ended, another transition must follow.
+  routine recordLocks(work: SchedulerState) {
+    when version >= timedProtocol else "a member of an earlier version would not keep the lock"
+    let kept = locksAfter(work, replica.cluster.hosts, locks)
+    if not keys(locksInForce(replica.cluster, locks)) subset keys(kept) { partial := true }
+    locks := kept
+    if exists _, lock in locks: lock.since == None { requestReading() }
+  }
+
+  routine unlock(names: set<text>) {
+    when names != {} else "no lock ends"
+    locks := locks - names
+    abortTransition("a shutdown lock has ended")
+  }
+
+  /// As with `crm_resource --refresh`, a node that is offline has to be named.
+  routine unlockRefreshed(cleanup: CleanupRequest, names: set<text>?) {
+    when cleanup.refresh and locks != {} else "no lock is refreshed"
+    let nodes = if cleanup.node == None then online() else { cleanup.node ?? self }
+    unlock({ name for name, lock in locks where covers(names, name) and lock.node in nodes })
+  }
+}
