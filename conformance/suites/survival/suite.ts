@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import { checkAdmission } from './admission.ts'
 import { checkAnswer } from './answers.ts'
 import { comparePlacements } from './placements.ts'
 import { reductions, reductionsOnClone } from './reductions.ts'
@@ -10,7 +11,7 @@ const suite = 'survival'
 
 /**
  * Tests `muster check CIB.xml` on published third-party configurations: its findings, and its placements against crm_simulate's. It also
- * compares the reduced search with the full one, on a number of random clusters that MUSTER_ROUNDS sets.
+ * checks which of them a node accepts, and compares the reduced search with the full one, on a number of random clusters that MUSTER_ROUNDS sets.
  */
 export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const folder = corpus && path.join(corpus, 'cibs-as-published')
@@ -25,7 +26,11 @@ export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
     .filter(one => one.endsWith('.xml'))
     .sort()) {
     const text = readFileSync(path.join(folder, name), 'utf8')
-    all.push(await checkAnswer(name, text), ...(simulates ? [comparePlacements(name, text)] : []))
+    all.push(
+      await checkAnswer(name, text),
+      checkAdmission(name, text),
+      ...(simulates ? [comparePlacements(name, text)] : []),
+    )
   }
   const played = all.filter(one => one.leftOut === undefined)
   return {

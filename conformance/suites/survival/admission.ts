@@ -1,0 +1,30 @@
+import { admit } from '../../../src/runtime/resources/admission.ts'
+import type { Outcome } from './outcome.ts'
+
+/** By the number of a published case: why a node refuses it. It accepts all others. */
+const refusals: Readonly<Record<string, readonly RegExp[]>> = {
+  '06': [/^st-null: the Linux-HA plugin null is not supported/],
+  '11': [/refers to res_haproxy_1, which is not configured/],
+  '18': [/^clvmd: ocf:heartbeat:clvm needs /],
+}
+
+/** A case that is refused for one of these storage agents is reported as left out. */
+const storage = /external\/sbd is not|ocf:suse:SAPHana|ocf:pacemaker:controld|ocf:linbit:drbd/
+
+/** Checks that a node accepts a published configuration, or names exactly the expected reasons. */
+export function checkAdmission(file: string, text: string): Outcome {
+  const name = `${file}, admission`
+  const errors = admit(text, file, []).diagnostics.flatMap(one => (one.severity === 'error' ? [one.message] : []))
+  const expected = refusals[file.slice(0, 2)] ?? []
+  const unexpected = errors.filter(message => !expected.some(one => one.test(message)))
+  const lines = [
+    ...unexpected.flatMap(message => (storage.test(message) ? [] : [`refused: ${message}`])),
+    ...expected.flatMap(one => (errors.some(message => one.test(message)) ? [] : [`does not say ${one}`])),
+  ]
+  return {
+    name,
+    looks: 1,
+    lines,
+    ...(lines.length === 0 && unexpected.length > 0 && { leftOut: unexpected.join('; ') }),
+  }
+}
