@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '26bdbdb2d624fc0ab8859e9d682e73d51b9a37a5e42157262c4dd65a9ae56701',
+  hash: '63af689f97af7b362d5c1f51b086001a3cff671da353a222dd5bd10dcaad9b7c',
   config: settings.fields,
   phases: [],
   state: rules.state,
