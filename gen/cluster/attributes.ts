@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '2243aa0aacc8f08f13dd849ec523ffd8e54f86f83555d091cc16024bfc6ce521',
+  hash: '363163452ba70f0195bcbb02a54b6457dce8cc4888a66259201e3a4c2371bd68',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

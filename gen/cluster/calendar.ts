@@ -22,11 +22,6 @@ const All$ = maker<Rule>('kind', 'parts')
 const Any$ = maker<Rule>('kind', 'parts')
 const Dated$ = maker<Rule>('kind', 'expression', 'holds')
 
-/**
- * The first version of the controllers' protocol that has date rules and shutdown locks (see `cluster/versions`).
- */
-export const timedProtocol: number = 5
-
 /** The time as of which a CIB is compiled and stored. */
 export const timeOfCompilation: LocalTime = LocalTime$({ utc: 0, offset: 0 })
 
@@ -36,10 +31,10 @@ export const timeOfCompilation: LocalTime = LocalTime$({ utc: 0, offset: 0 })
  */
 export const toleratedSkew: number = 300
 
-/** spec/cluster/calendar.mu:18 */
+/** spec/cluster/calendar.mu:15 */
 export function timeAfter(known: LocalTime | null, reading: LocalTime): LocalTime {
   if (known !== null) {
-    if (reading.utc < known.utc && int(known.utc - reading.utc, '19:47') <= toleratedSkew) {
+    if (reading.utc < known.utc && int(known.utc - reading.utc, '16:47') <= toleratedSkew) {
       return known
     }
   }
@@ -48,7 +43,7 @@ export function timeAfter(known: LocalTime | null, reading: LocalTime): LocalTim
   }
 }
 
-/** spec/cluster/calendar.mu:23 */
+/** spec/cluster/calendar.mu:20 */
 export function calendarOf(cib: Cib): Calendar | null {
   const it = last(cib.constraints)
   if (it !== null && it.kind === 'DateRules') {
@@ -58,34 +53,21 @@ export function calendarOf(cib: Cib): Calendar | null {
   return null
 }
 
-/** Whether members with this version of the protocol can decode the CIB. (spec/cluster/calendar.mu:29) */
-export function isReadableIn(protocol: number, cib: Cib): boolean {
-  return protocol >= timedProtocol || calendarOf(cib) === null
-}
-
-/**
- * Whether a change may be stored, if all nodes of the cluster are known to have the version `established`.
- * (spec/cluster/calendar.mu:32)
- */
-export function staysReadable(established: number, before2: Cib, after: Cib): boolean {
-  return isReadableIn(established, after) || !isReadableIn(established, before2)
-}
-
-/** spec/cluster/calendar.mu:35 */
+/** spec/cluster/calendar.mu:25 */
 export function datesIn(cib: Cib): SortedSet<DateExpression> {
   const calendar = calendarOf(cib)
   if (calendar !== null) return calendar.dates
   return emptySet<DateExpression>()
 }
 
-/** The resources whose parameters depend on the time. (spec/cluster/calendar.mu:41) */
+/** The resources whose parameters depend on the time. (spec/cluster/calendar.mu:31) */
 export function datedParameters(cib: Cib): SortedSet<string> {
   const calendar = calendarOf(cib)
   if (calendar !== null) return calendar.parameters
   return emptySet<string>()
 }
 
-/** Whether some date expression has another truth at `time` than the CIB stores. (spec/cluster/calendar.mu:47) */
+/** Whether some date expression has another truth at `time` than the CIB stores. (spec/cluster/calendar.mu:37) */
 export function isOutdatedAt(cib: Cib, time: LocalTime): boolean {
   const calendar = calendarOf(cib)
   if (calendar !== null) return calendar.dates.items.some(date => holdsAt(date, time) !== holdsAt(date, calendar.time))
@@ -94,17 +76,17 @@ export function isOutdatedAt(cib: Cib, time: LocalTime): boolean {
 
 /**
  * For each date expression that can still change, the next time at which it may.
- * (spec/cluster/calendar.mu:53)
+ * (spec/cluster/calendar.mu:43)
  */
 export function upcomingChanges(cib: Cib, time: LocalTime): SortedSet<number> {
   return setOf<number>(
     datesIn(cib).items.filter(date => size(nextChanges(date, time)) !== 0).map(
-      date => min(nextChanges(date, time), '54:5')
+      date => min(nextChanges(date, time), '44:5')
     ),
   )
 }
 
-/** The CIB with its date rules evaluated at `time`. (spec/cluster/calendar.mu:57) */
+/** The CIB with its date rules evaluated at `time`. (spec/cluster/calendar.mu:47) */
 export function evaluatedAt(cib: Cib, time: LocalTime): Cib {
   return calendarOf(cib) === null
     ? cib
@@ -127,7 +109,7 @@ export function evaluatedAt(cib: Cib, time: LocalTime): Cib {
       })
 }
 
-/** spec/cluster/calendar.mu:74 */
+/** spec/cluster/calendar.mu:64 */
 export function constraintAt(constraint: Constraint, time: LocalTime): Constraint {
   if (constraint.kind === 'Places') {
     const { _1: location } = constraint
@@ -140,12 +122,12 @@ export function constraintAt(constraint: Constraint, time: LocalTime): Constrain
   return constraint
 }
 
-/** spec/cluster/calendar.mu:80 */
+/** spec/cluster/calendar.mu:70 */
 export function setsAt(sets: List<Block>, time: LocalTime): List<Block> {
   return new List<Block>(sets.items.map(one => alter(one, { rule: ruleAt(one.rule, time) })))
 }
 
-/** spec/cluster/calendar.mu:83 */
+/** spec/cluster/calendar.mu:73 */
 export function ruleAt(rule: Rule, time: LocalTime): Rule {
   return nested(
     () => {
@@ -163,6 +145,6 @@ export function ruleAt(rule: Rule, time: LocalTime): Rule {
       }
       return rule
     },
-    '83:1',
+    '73:1',
   )
 }

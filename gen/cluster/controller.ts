@@ -56,7 +56,6 @@ import {
   isOutdatedAt,
   timeAfter,
   timeOfCompilation,
-  timedProtocol,
   upcomingChanges,
 } from '../cluster/calendar.ts'
 import {
@@ -143,8 +142,6 @@ import {
   PlannedShape,
   type Proceed,
   ProceedShape,
-  type ProtocolAgreed,
-  ProtocolAgreedShape,
   type ReadClock,
   ReadClockShape,
   type Reconfigured,
@@ -299,7 +296,6 @@ import {
   withoutStartupFencing,
   withoutTicket,
 } from '../cluster/ticket-loss.ts'
-import { protocolVersion } from '../cluster/versions.ts'
 import type { Cib, History, Outcome } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import type { Work_ } from '../policy/state.ts'
@@ -555,8 +551,6 @@ export interface ControllerState {
   readonly held: boolean
   /** Satellites in their grace period, without which transitions continue. */
   readonly unheard: SortedSet<NodeId>
-  /** The version of the controllers' protocol that this ring uses. */
-  readonly version: number
   /** The cluster's time: the last reading that was delivered. */
   readonly time: LocalTime | null
   readonly locks: SortedMap<string, ShutdownLock>
@@ -621,7 +615,6 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     remotes: emptyMap<number, NodeId>(),
     held: false,
     unheard: emptySet<NodeId>(),
-    version: protocolVersion,
     time: null,
     locks: emptyMap<string, ShutdownLock>(),
     carried: emptyMap<NodeId, Carryover>(),
@@ -669,7 +662,6 @@ function copy(state: ControllerState): Open<ControllerState> {
     remotes: state.remotes,
     held: state.held,
     unheard: state.unheard,
-    version: state.version,
     time: state.time,
     locks: state.locks,
     carried: state.carried,
@@ -837,7 +829,6 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Ask', () => (x, { body }) => onAsk(x, body as Ask))
     .with('escalation', () => x => onEscalation(x))
     .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
-    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .with('nextReading', () => x => onNextReading(x))
     .with('ClockRead', () => (x, { body }) => onClockRead(x, body as ClockRead))
     .otherwise(() => ignoring('not handled here'))
@@ -852,13 +843,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:186 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(204, probes)
+  state.inherited = x.wrote(203, probes)
 }
 
 /** spec/cluster/controller.mu:187 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(205, alter(state.replica, { cluster }))
+  state.replica = x.wrote(204, alter(state.replica, { cluster }))
 }
 
 /**
@@ -868,15 +859,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(206, emptySet<NodeId>())
+  state.members = x.wrote(205, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:26 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(207, installed)
-  state.members = x.wrote(208, all)
+  state.ring = x.wrote(206, installed)
+  state.members = x.wrote(207, all)
 }
 
 /**
@@ -887,7 +878,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    209,
+    208,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -895,7 +886,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(210, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(209, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -908,9 +899,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:99 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(211, now !== state.quorate)) return x.refuse(211) // the value is unchanged
-  state.quorate = x.wrote(212, now)
-  if (x.asked(213, has(keysOf(state.reports), self))) {
+  if (!x.asked(210, now !== state.quorate)) return x.refuse(210) // the value is unchanged
+  state.quorate = x.wrote(211, now)
+  if (x.asked(212, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -920,9 +911,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    214,
+    213,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:160:18'),
-  )) return x.refuse(214)
+  )) return x.refuse(213)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -935,12 +926,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(215, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(216, put(state.reports, from2, report))
-        if (x.asked(217, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(214, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(215, put(state.reports, from2, report))
+        if (x.asked(216, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(218, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(217, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -948,23 +939,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(219, same(theirs2, state.ring))) {
-        state.carried = x.wrote(220, put(state.carried, from2, carryover))
+      if (x.asked(218, same(theirs2, state.ring))) {
+        state.carried = x.wrote(219, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs3, resources } = msg
-      if (x.asked(221, same(theirs3, state.ring))) {
-        state.doubts = x.wrote(222, union(state.doubts, resources))
+      if (x.asked(220, same(theirs3, state.ring))) {
+        state.doubts = x.wrote(221, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(223, has(keysOf(state.reports), from2))) {
+      if (x.asked(222, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          224,
+          223,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '201:53'), { quorate: now })),
         )
         break matched
@@ -972,9 +963,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(225, has(keysOf(state.reports), from2))) {
+      if (x.asked(224, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          226,
+          225,
           put(
             state.reports,
             from2,
@@ -988,9 +979,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(227, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(226, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          228,
+          227,
           put(
             state.reports,
             from2,
@@ -1007,23 +998,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(229, from2 === self)) {
-          state.fenced = x.wrote(230, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(228, from2 === self)) {
+          state.fenced = x.wrote(229, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs4, node: node2 } = msg
-      if (x.asked(231, same(theirs4, state.ring))) {
+      if (x.asked(230, same(theirs4, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs5, fencer } = msg
-      if (x.asked(232, same(theirs5, state.ring))) {
-        if (x.asked(233, fencer === self)) {
+      if (x.asked(231, same(theirs5, state.ring))) {
+        if (x.asked(232, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1031,7 +1022,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(234, has(keysOf(state.reports), from2))) {
+      if (x.asked(233, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1062,14 +1053,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(235, done2)) {
+      if (x.asked(234, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(236, done3)) {
+      if (x.asked(235, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
@@ -1081,9 +1072,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(237, has(keysOf(state.reports), from2))) {
+      if (x.asked(236, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          238,
+          237,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '229:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1092,15 +1083,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(239, same(theirs, state.ring))) {
+      if (x.asked(238, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(240, same(theirs2, state.ring))) {
-        if (x.asked(241, fencer === self)) {
+      if (x.asked(239, same(theirs2, state.ring))) {
+        if (x.asked(240, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1108,18 +1099,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(242, has(keysOf(state.reports), from2))) {
+      if (x.asked(241, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(243, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(242, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        244,
+        243,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1128,14 +1119,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(245, same(theirs3, state.ring))) {
+      if (x.asked(244, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(246, false)
-      state.fresh = x.wrote(247, false)
+      state.waits = x.wrote(245, false)
+      state.fresh = x.wrote(246, false)
       break matched
     }
     {
@@ -1154,12 +1145,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    248,
+    247,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(248)
-  state.own = x.wrote(249, afterResult(x, state.own, job, ending))
+  )) return x.refuse(247)
+  state.own = x.wrote(248, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1169,32 +1160,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(250, done2 && action !== 'on')) {
-    state.fenced = x.wrote(251, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(249, done2 && action !== 'on')) {
+    state.fenced = x.wrote(250, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(252, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(251, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(253, has(state.rebooting, node) && has(state.members, node))) return x.refuse(253)
+  if (!x.asked(252, has(state.rebooting, node) && has(state.members, node))) return x.refuse(252)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(254, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(253, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(255, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(254, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1204,7 +1195,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(256, size(state.members) !== 0 && self === min(state.members, '266:36'))) return x.refuse(256)
+  if (!x.asked(255, size(state.members) !== 0 && self === min(state.members, '266:36'))) return x.refuse(255)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1228,7 +1219,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(257, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(256, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1239,14 +1230,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(258, !has(online(x), node2))) {
+      if (x.asked(257, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(259, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(258, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1266,7 +1257,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(260, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(259, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1274,16 +1265,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:78 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(261, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(260, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    262,
+    261,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(263, state.phase === 'Acting')) {
+  if (x.asked(262, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1291,18 +1282,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:84 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(264, !same(written, state.attributes))) return x.refuse(264) // nothing has changed
+  if (!x.asked(263, !same(written, state.attributes))) return x.refuse(263) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(265, written)
+  state.attributes = x.wrote(264, written)
   // the first transition on this ring will use them
-  if (!x.asked(266, state.phase === 'Acting')) return x.refuse(266)
+  if (!x.asked(265, state.phase === 'Acting')) return x.refuse(265)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(267, completing)
+  state.restarting = x.wrote(266, completing)
   afterEvent(x)
 }
 
@@ -1321,7 +1312,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    268,
+    267,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1342,9 +1333,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(269, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(268, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(270, true)
+  state.held = x.wrote(269, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1355,10 +1346,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(271, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(271)
+  if (!x.asked(270, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(270)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    272,
+    271,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1374,7 +1365,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      273,
+      272,
       hostOf(
         valueAt(
           state.steps,
@@ -1387,7 +1378,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(274, true)
+  state.held = x.wrote(273, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1398,11 +1389,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    275,
+    274,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    276,
+    275,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1426,19 +1417,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(277, state.held || !same(without2, state.unheard))) return x.refuse(277)
-  if (x.asked(278, !same(without2, state.unheard))) {
+  if (!x.asked(276, state.held || !same(without2, state.unheard))) return x.refuse(276)
+  if (x.asked(277, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(279, false)
-  state.unheard = x.wrote(280, without2)
+  state.held = x.wrote(278, false)
+  state.unheard = x.wrote(279, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(281, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(281) // the request is not a shutdown
+  if (!x.asked(280, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(280) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1451,7 +1442,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(282, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(281, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1464,35 +1455,29 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(283, id === shutdownBarrierId)) return x.refuse(283) // the answer is for the runtime
+  if (!x.asked(282, id === shutdownBarrierId)) return x.refuse(282) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster/controller/time.mu:44 */
-function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
-  const { state } = x
-  state.version = x.wrote(284, protocol)
-}
-
-/** spec/cluster/controller/time.mu:72 */
+/** spec/cluster/controller/time.mu:66 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(285, state.phase === 'Acting')) {
+  if (x.asked(283, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
 
-/** spec/cluster/controller/time.mu:76 */
+/** spec/cluster/controller/time.mu:70 */
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(286, state.phase === 'Acting' && self === senior(x))) return x.refuse(286)
+  if (!x.asked(284, state.phase === 'Acting' && self === senior(x))) return x.refuse(284)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    287,
+    285,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1501,7 +1486,7 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   // nothing depends on the time
-  if (!x.asked(288, calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0)) return x.refuse(288)
+  if (!x.asked(286, calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0)) return x.refuse(286)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t => t > now.utc)),
@@ -1512,16 +1497,16 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
       int(
         int(
           min(
-            union(upcoming, setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:86:43')])),
-            'spec/cluster/controller/time.mu:86:26',
+            union(upcoming, setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:80:43')])),
+            'spec/cluster/controller/time.mu:80:26',
           ) -
             reading.utc,
-          'spec/cluster/controller/time.mu:86:26',
+          'spec/cluster/controller/time.mu:80:26',
         ) *
           1000,
-        'spec/cluster/controller/time.mu:86:25',
+        'spec/cluster/controller/time.mu:80:25',
       ),
-      'spec/cluster/controller/time.mu:86:5',
+      'spec/cluster/controller/time.mu:80:5',
     ),
   )
 }
@@ -2186,11 +2171,10 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/controller/time.mu:46 */
+/** spec/cluster/controller/time.mu:40 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
-  // there is nothing that all members could read
-  if (!x.asked(80, state.version >= timedProtocol && (state.time !== null || size(state.locks) !== 0))) return
+  if (!x.asked(80, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
   x.emit(Announce$({
     kind: 'Announce',
     word: CarriedOver$({
@@ -2201,7 +2185,7 @@ function sendCarryover(x: ControllerWork): void {
   }))
 }
 
-/** spec/cluster/controller/time.mu:51 */
+/** spec/cluster/controller/time.mu:45 */
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
@@ -2217,7 +2201,7 @@ function adoptCarryover(x: ControllerWork): void {
   awaitTime(x, state.replica.cluster.cib)
 }
 
-/** `cib` is, or is about to become, the configuration. (spec/cluster/controller/time.mu:63) */
+/** `cib` is, or is about to become, the configuration. (spec/cluster/controller/time.mu:57) */
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
@@ -2226,7 +2210,7 @@ function awaitTime(x: ControllerWork, cib: Cib): void {
   requestReading(x)
 }
 
-/** spec/cluster/controller/time.mu:69 */
+/** spec/cluster/controller/time.mu:63 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
   if (x.asked(87, self === senior(x))) {
@@ -2236,7 +2220,7 @@ function requestReading(x: ControllerWork): void {
 
 /**
  * A rule that changes its truth has the effects of a change of the configuration.
- * (spec/cluster/controller/time.mu:90)
+ * (spec/cluster/controller/time.mu:84)
  */
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
@@ -2252,36 +2236,35 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 
 /**
  * Records the locks of a new transition. If it still had a lock that has now ended, another transition must follow.
- * (spec/cluster/controller/time.mu:102)
+ * (spec/cluster/controller/time.mu:96)
  */
 function recordLocks(x: ControllerWork, work: Work_): void {
   const { state } = x
-  if (!x.asked(92, state.version >= timedProtocol)) return // a member of an earlier version would not keep the lock
   const kept = locksAfter(work, state.replica.cluster.hosts, state.locks)
-  if (x.asked(93, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
-    state.partial = x.wrote(94, true)
+  if (x.asked(92, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
+    state.partial = x.wrote(93, true)
   }
-  state.locks = x.wrote(95, kept)
-  if (x.asked(96, state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(94, kept)
+  if (x.asked(95, state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
 }
 
-/** spec/cluster/controller/time.mu:110 */
+/** spec/cluster/controller/time.mu:103 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(97, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(98, dropKeys(state.locks, names))
+  if (!x.asked(96, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(97, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /**
  * As with `crm_resource --refresh`, a node that is offline has to be named.
- * (spec/cluster/controller/time.mu:117)
+ * (spec/cluster/controller/time.mu:110)
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { self, state } = x
-  if (!x.asked(99, cleanup.refresh && size(state.locks) !== 0)) return // no lock is refreshed
+  if (!x.asked(98, cleanup.refresh && size(state.locks) !== 0)) return // no lock is refreshed
   const nodes = cleanup.node === null ? online(x) : setOf<NodeId>([cleanup.node ?? self])
   unlock(
     x,
@@ -2299,8 +2282,8 @@ function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: Sort
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(100, true)
-  state.restarting = x.wrote(101, emptySet<number>())
+  state.stale = x.wrote(99, true)
+  state.restarting = x.wrote(100, emptySet<number>())
 }
 
 /**
@@ -2310,7 +2293,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    102,
+    101,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:40:28'),
@@ -2318,11 +2301,11 @@ function afterEvent(x: ControllerWork): void {
     }),
   )
   advance(x)
-  if (x.asked(103, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+  if (x.asked(102, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(104, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(103, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   x.emit(RosterIs$({
@@ -2342,32 +2325,32 @@ function afterEvent(x: ControllerWork): void {
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(105, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(106, state.stale)) {
+  if (!x.asked(104, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(105, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(107, !state.held)) return // satellites have yet to report
-  if (!x.asked(108, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(109, state.stale && !underWay(x))) {
+  if (!x.asked(106, !state.held)) return // satellites have yet to report
+  if (!x.asked(107, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(108, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(110, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(109, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(111, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(110, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:63:5')
     computeTransition(x)
   }
-  if (x.asked(112, state.stale)) {
-    state.due = x.wrote(113, emptySet<number>())
-    state.backlog = x.wrote(114, emptyMap<number, List<number>>())
+  if (x.asked(111, state.stale)) {
+    state.due = x.wrote(112, emptySet<number>())
+    state.backlog = x.wrote(113, emptyMap<number, List<number>>())
   }
-  if (!x.asked(115, !state.stale)) return // actions are in flight
+  if (!x.asked(114, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(116, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(115, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:71:5')
     for (const id of next.items) {
       admit(x, id)
@@ -2399,9 +2382,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(117, emptySet<number>())
+  state.due = x.wrote(116, emptySet<number>())
   if (x.asked(
-    118,
+    117,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -2419,8 +2402,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:102:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(119, isFull(x, h))) {
-        state.backlog = x.wrote(120, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(118, isFull(x, h))) {
+        state.backlog = x.wrote(119, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2436,10 +2419,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:110:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:111:54'))
-  for (let turn = 0; x.asked(121, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(120, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:111:5')
     if (x.asked(
-      122,
+      121,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:113:10')) &&
         !valueAt(
           state.steps,
@@ -2452,7 +2435,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    123,
+    122,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -2463,12 +2446,12 @@ function refill(x: ControllerWork, host: number): void {
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
-    state.due = x.wrote(124, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(123, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      125,
+      124,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:123:39')),
     )
-    state.steps = x.wrote(126, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(125, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -2477,7 +2460,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:136)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(127, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(126, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:137:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -2513,8 +2496,8 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(128, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(129, requests)
+  if (!x.asked(127, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(128, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2541,81 +2524,81 @@ function computeTransition(x: ControllerWork): void {
       clearFailCount(x, h, name2)
     } else {}
   }
-  if (!x.asked(130, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
+  if (!x.asked(129, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
   const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work)
   // nothing is urgent, so the aborted transition keeps its notifications
   if (!x.asked(
-    131,
+    130,
     !urgent || state.waits || pairs(next).some(([id, s2]) => id >= 0 && !same(s2.deed, Passes$({ kind: 'Passes' }))),
   )) return
-  state.stale = x.wrote(132, false)
-  state.restarting = x.wrote(133, emptySet<number>())
-  state.steps = x.wrote(134, next)
-  if (x.asked(135, state.waits)) {
-    state.steps = x.wrote(136, withoutStartupFencing(state.steps, cib))
+  state.stale = x.wrote(131, false)
+  state.restarting = x.wrote(132, emptySet<number>())
+  state.steps = x.wrote(133, next)
+  if (x.asked(134, state.waits)) {
+    state.steps = x.wrote(135, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(137, size(away) !== 0)) {
-    state.steps = x.wrote(138, independentOf(state.steps, transition.work, away))
+  if (x.asked(136, size(away) !== 0)) {
+    state.steps = x.wrote(137, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(139, !urgent)) {
-    state.steps = x.wrote(140, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+  if (x.asked(138, !urgent)) {
+    state.steps = x.wrote(139, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
   }
-  state.partial = x.wrote(141, urgent || size(state.steps) < count)
+  state.partial = x.wrote(140, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s3 => s3.action)),
     setOf<number>(pairs(state.steps).filter(([id2, s4]) => id2 >= 0).map(([id2, s4]) => s4.action)),
   )
-  if (x.asked(142, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(143, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(141, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(142, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(144, !state.partial)) {
-    state.steps = x.wrote(145, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(143, !state.partial)) {
+    state.steps = x.wrote(144, withReprobes(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(146, !urgent)) {
-    state.steps = x.wrote(147, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  if (x.asked(145, !urgent)) {
+    state.steps = x.wrote(146, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(148, !urgent)) {
-    state.steps = x.wrote(149, withTargetsPrepared(state.steps, transition.work))
+  if (x.asked(147, !urgent)) {
+    state.steps = x.wrote(148, withTargetsPrepared(state.steps, transition.work))
   }
-  state.exposed = x.wrote(150, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(151, indexOf(state.steps))
-  state.due = x.wrote(152, keysOf(state.steps))
-  state.backlog = x.wrote(153, emptyMap<number, List<number>>())
-  state.routes = x.wrote(154, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(155, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(149, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(150, indexOf(state.steps))
+  state.due = x.wrote(151, keysOf(state.steps))
+  state.backlog = x.wrote(152, emptyMap<number, List<number>>())
+  state.routes = x.wrote(153, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(154, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    156,
+    155,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(157, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(158, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:219:10') && !done2)) {
+    state.vacant = x.wrote(156, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(157, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:219:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(159, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(160, true)
+  if (x.asked(158, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(159, true)
   }
-  if (x.asked(161, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(162, true)
+  if (x.asked(160, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(161, true)
   }
-  if (x.asked(163, state.steps.values.some(s5 => revealsPromotionScore(s5.deed, cib)))) {
-    state.partial = x.wrote(164, true)
+  if (x.asked(162, state.steps.values.some(s5 => revealsPromotionScore(s5.deed, cib)))) {
+    state.partial = x.wrote(163, true)
   }
-  if (x.asked(165, !urgent)) {
+  if (x.asked(164, !urgent)) {
     recordLocks(x, transition.work)
   }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(166, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(167, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(165, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(166, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(168, barredOn(transition.work, h2))
+    state.barred = x.wrote(167, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
@@ -2630,21 +2613,21 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:263:45').action
-  if (x.asked(169, job.task === 'start' && has(state.locks, job.name))) {
-    state.locks = x.wrote(170, dropKeys(state.locks, setOf<string>([job.name])))
+  if (x.asked(168, job.task === 'start' && has(state.locks, job.name))) {
+    state.locks = x.wrote(169, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(171, has(state.remotes, h))) {
+  if (x.asked(170, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(172, route !== null)) {
-    state.doubted = x.wrote(173, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(171, route !== null)) {
+    state.doubted = x.wrote(172, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(174, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(173, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        175,
+        174,
         put(
           state.reports,
           n,
@@ -2655,9 +2638,9 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
       )
     }
   }
-  if (!x.asked(176, h === place(x))) return // another node runs it
-  state.own = x.wrote(177, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(178, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(175, h === place(x))) return // another node runs it
+  state.own = x.wrote(176, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(177, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
@@ -2677,19 +2660,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:287:59'))
         : false,
   )
-  if (x.asked(179, hostOf(step) === null || unreachable)) {
+  if (x.asked(178, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(180, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(179, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      181,
+      180,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:294:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(182, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(181, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2702,15 +2685,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(183, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(184, withoutMonitor(state.own, job2))
+      if (!x.asked(182, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(183, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(185, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(186, true)
+      if (x.asked(184, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(185, true)
       }
       clearFailCount(x, h3, name2)
       break matched
@@ -2719,17 +2702,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(187, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(188, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(189, true)
+      if (!x.asked(186, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(187, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(188, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(190, state.exposed)) {
-        if (x.asked(191, h5 === place(x))) {
+      if (x.asked(189, state.exposed)) {
+        if (x.asked(190, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2739,7 +2722,7 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        192,
+        191,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
@@ -2754,8 +2737,8 @@ function fire(x: ControllerWork, id: number): void {
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(193, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(194, true)
+      if (!x.asked(192, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(193, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2772,8 +2755,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(195, host === place(x))) {
-    state.own = x.wrote(196, withFailuresCleared(state.own, name2))
+  if (x.asked(194, host === place(x))) {
+    state.own = x.wrote(195, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -2782,8 +2765,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(197, host === place(x))) {
-    state.own = x.wrote(198, withoutHistory(state.own, name2))
+  if (x.asked(196, host === place(x))) {
+    state.own = x.wrote(197, withoutHistory(state.own, name2))
   }
 }
 
@@ -2795,18 +2778,18 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(199, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(200, true)
+  if (x.asked(198, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(199, true)
   }
   // no monitor is pending
-  if (!x.asked(201, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(200, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(202, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(201, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(203, true)
+          state.partial = x.wrote(202, true)
           break matched
         }
       }
@@ -2912,20 +2895,20 @@ function patience(x: ControllerReading): number {
   )
 }
 
-/** spec/cluster/controller/time.mu:38 */
+/** spec/cluster/controller/time.mu:34 */
 function senior({ self, state }: ControllerReading): NodeId {
   return first(
     new List<NodeId>(
       sortBy(
         keysOf(state.reports).items,
-        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:38:58').since, n],
+        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:34:58').since, n],
       ),
     ),
   ) ??
     self
 }
 
-/** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu:40) */
+/** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu:36) */
 function atClusterTime({ state }: ControllerReading, cib: Cib): Cib {
   return evaluatedAt(cib, state.time ?? timeOfCompilation)
 }
@@ -3131,215 +3114,213 @@ const sites: readonly Site[] = [
   /* 77 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
   /* 78 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 47, column: 10, text: 'version >= timedProtocol and (time != None or locks != {})', reason: 'there is nothing that all members could read' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 56, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 85 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 64, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 65, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 70, column: 8, text: 'self == senior()' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 92, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 96, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 92 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 103, column: 10, text: 'version >= timedProtocol', reason: 'a member of an earlier version would not keep the lock' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 105, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 105, column: 75, text: 'partial := true', field: 'partial' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 106, column: 5, text: 'locks := kept', field: 'locks' },
-  /* 96 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 107, column: 8, text: 'exists _, lock in locks: lock.since == None' },
-  /* 97 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 111, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 112, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 99 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 118, column: 10, text: 'cleanup.refresh and locks != {}', reason: 'no lock is refreshed' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 34, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 35, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 40, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'remotes != {} and idle()' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 57, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 106 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'aborted' },
-  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 59, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 108 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 60, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 61, column: 8, text: 'aborted and not underWay()' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 62, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 111 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 63, column: 11, text: 'aborted and not underWay()' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 64, column: 8, text: 'aborted' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 7, text: 'due := {}', field: 'due' },
-  /* 114 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 68, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 116 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 71, column: 11, text: 'next != []' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 5, text: 'due := {}', field: 'due' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 92, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 119 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 103, column: 21, text: 'isFull(h)' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 103, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 121 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 111, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 122 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 116, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 123, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 124, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 127 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 137, column: 11, text: 'unblockedLasting() != {}' },
-  /* 128 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 158, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 159, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 193, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
-  /* 131 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 195, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 5, text: 'steps := next', field: 'steps' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'awaitingNodes' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'away != {}' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'not urgent' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 206, column: 8, text: 'doubted != {}' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 8, text: 'not partial' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 207, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'not urgent' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'not urgent' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 219, column: 10, text: 'vacant[ticket] and not done' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 44, text: 'partial := true', field: 'partial' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 222, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 43, text: 'partial := true', field: 'partial' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 8, text: 'exists _, s in steps: revealsPromotionScore(s.command, cib)' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 70, text: 'partial := true', field: 'partial' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'not urgent' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 12, text: 'remotes != {}' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 264, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 8, text: 'h in remotes' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 270, column: 8, text: 'route != None' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 176 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 180 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 295, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 183 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 308, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 74, text: 'partial := true', field: 'partial' },
-  /* 187 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 314, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 69, text: 'partial := true', field: 'partial' },
-  /* 190 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 321, column: 29, text: 'exposed' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 43, text: 'Some(h) == place()' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'released := true', field: 'released' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 340, column: 8, text: 'Some(host) == place()' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 345, column: 8, text: 'Some(host) == place()' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 345, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 353, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 42, text: 'partial := true', field: 'partial' },
-  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 354, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 202 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 356, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 358, column: 9, text: 'partial := true', field: 'partial' },
-  /* 204 */ { kind: 'assign', file, line: 186, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 205 */ { kind: 'assign', file, line: 187, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 211 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
-  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 215 */ { kind: 'where', file, line: 194, column: 41, text: 'theirs == ring and from in members' },
-  /* 216 */ { kind: 'assign', file, line: 195, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 217 */ { kind: 'if', file, line: 196, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 218 */ { kind: 'if', file, line: 197, column: 12, text: 'members subset keys(reports)' },
-  /* 219 */ { kind: 'where', file, line: 199, column: 44, text: 'theirs == ring' },
-  /* 220 */ { kind: 'assign', file, line: 199, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 221 */ { kind: 'where', file, line: 200, column: 40, text: 'theirs == ring' },
-  /* 222 */ { kind: 'assign', file, line: 200, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 223 */ { kind: 'where', file, line: 201, column: 28, text: 'from in keys(reports)' },
-  /* 224 */ { kind: 'assign', file, line: 201, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 225 */ { kind: 'where', file, line: 202, column: 42, text: 'from in keys(reports)' },
-  /* 226 */ { kind: 'assign', file, line: 202, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 227 */ { kind: 'where', file, line: 207, column: 35, text: 'done and from in keys(reports)' },
-  /* 228 */ { kind: 'assign', file, line: 208, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 229 */ { kind: 'if', file, line: 209, column: 12, text: 'from == self' },
-  /* 230 */ { kind: 'assign', file, line: 209, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 231 */ { kind: 'where', file, line: 211, column: 42, text: 'theirs == ring' },
-  /* 232 */ { kind: 'where', file, line: 212, column: 42, text: 'theirs == ring' },
-  /* 233 */ { kind: 'if', file, line: 212, column: 63, text: 'fencer == self' },
-  /* 234 */ { kind: 'where', file, line: 215, column: 30, text: 'from in keys(reports)' },
-  /* 235 */ { kind: 'where', file, line: 225, column: 35, text: 'done' },
-  /* 236 */ { kind: 'where', file, line: 226, column: 34, text: 'done' },
-  /* 237 */ { kind: 'where', file, line: 228, column: 28, text: 'from in keys(reports)' },
-  /* 238 */ { kind: 'assign', file, line: 229, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 239 */ { kind: 'where', file, line: 232, column: 42, text: 'theirs == ring' },
-  /* 240 */ { kind: 'where', file, line: 233, column: 42, text: 'theirs == ring' },
-  /* 241 */ { kind: 'if', file, line: 233, column: 63, text: 'fencer == self' },
-  /* 242 */ { kind: 'where', file, line: 236, column: 30, text: 'from in keys(reports)' },
-  /* 243 */ { kind: 'if', file, line: 238, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 244 */ { kind: 'assign', file, line: 241, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 245 */ { kind: 'where', file, line: 243, column: 42, text: 'theirs == ring' },
-  /* 246 */ { kind: 'assign', file, line: 245, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 247 */ { kind: 'assign', file, line: 246, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 248 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 98, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 100, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 114, column: 8, text: 'done and action != "on"' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 256 */ { kind: 'when', file, line: 266, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 257 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 258 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
-  /* 259 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
-  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 266 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 284 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 44, column: 33, text: 'version := protocol', field: 'version' },
-  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 73, column: 8, text: 'phase == Acting' },
-  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 77, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 81, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 84, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
+  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 41, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 47, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 48, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 49, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 50, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 85 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 58, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 64, column: 8, text: 'self == senior()' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 86, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 87, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 88, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 75, text: 'partial := true', field: 'partial' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 99, column: 5, text: 'locks := kept', field: 'locks' },
+  /* 95 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'exists _, lock in locks: lock.since == None' },
+  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 104, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 105, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 111, column: 10, text: 'cleanup.refresh and locks != {}', reason: 'no lock is refreshed' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 34, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 35, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 40, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'remotes != {} and idle()' },
+  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 57, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'aborted' },
+  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 59, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 60, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 61, column: 8, text: 'aborted and not underWay()' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 62, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 110 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 63, column: 11, text: 'aborted and not underWay()' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 64, column: 8, text: 'aborted' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 7, text: 'due := {}', field: 'due' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 68, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 115 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 71, column: 11, text: 'next != []' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 5, text: 'due := {}', field: 'due' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 92, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 118 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 103, column: 21, text: 'isFull(h)' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 103, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 120 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 111, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 116, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 123, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 124, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 126 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 137, column: 11, text: 'unblockedLasting() != {}' },
+  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 158, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 159, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 193, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 195, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 5, text: 'steps := next', field: 'steps' },
+  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'awaitingNodes' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'away != {}' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'not urgent' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 206, column: 8, text: 'doubted != {}' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 8, text: 'not partial' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 207, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'not urgent' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'not urgent' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 219, column: 10, text: 'vacant[ticket] and not done' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 44, text: 'partial := true', field: 'partial' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 222, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 43, text: 'partial := true', field: 'partial' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 8, text: 'exists _, s in steps: revealsPromotionScore(s.command, cib)' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 70, text: 'partial := true', field: 'partial' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'not urgent' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 12, text: 'remotes != {}' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 264, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 8, text: 'h in remotes' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 270, column: 8, text: 'route != None' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 175 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 295, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 308, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 74, text: 'partial := true', field: 'partial' },
+  /* 186 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 314, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 69, text: 'partial := true', field: 'partial' },
+  /* 189 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 321, column: 29, text: 'exposed' },
+  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 43, text: 'Some(h) == place()' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'released := true', field: 'released' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 340, column: 8, text: 'Some(host) == place()' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 345, column: 8, text: 'Some(host) == place()' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 345, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 353, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 42, text: 'partial := true', field: 'partial' },
+  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 354, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 201 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 356, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 358, column: 9, text: 'partial := true', field: 'partial' },
+  /* 203 */ { kind: 'assign', file, line: 186, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 204 */ { kind: 'assign', file, line: 187, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
+  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 214 */ { kind: 'where', file, line: 194, column: 41, text: 'theirs == ring and from in members' },
+  /* 215 */ { kind: 'assign', file, line: 195, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 216 */ { kind: 'if', file, line: 196, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 217 */ { kind: 'if', file, line: 197, column: 12, text: 'members subset keys(reports)' },
+  /* 218 */ { kind: 'where', file, line: 199, column: 44, text: 'theirs == ring' },
+  /* 219 */ { kind: 'assign', file, line: 199, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 220 */ { kind: 'where', file, line: 200, column: 40, text: 'theirs == ring' },
+  /* 221 */ { kind: 'assign', file, line: 200, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 222 */ { kind: 'where', file, line: 201, column: 28, text: 'from in keys(reports)' },
+  /* 223 */ { kind: 'assign', file, line: 201, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 224 */ { kind: 'where', file, line: 202, column: 42, text: 'from in keys(reports)' },
+  /* 225 */ { kind: 'assign', file, line: 202, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 226 */ { kind: 'where', file, line: 207, column: 35, text: 'done and from in keys(reports)' },
+  /* 227 */ { kind: 'assign', file, line: 208, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 228 */ { kind: 'if', file, line: 209, column: 12, text: 'from == self' },
+  /* 229 */ { kind: 'assign', file, line: 209, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 230 */ { kind: 'where', file, line: 211, column: 42, text: 'theirs == ring' },
+  /* 231 */ { kind: 'where', file, line: 212, column: 42, text: 'theirs == ring' },
+  /* 232 */ { kind: 'if', file, line: 212, column: 63, text: 'fencer == self' },
+  /* 233 */ { kind: 'where', file, line: 215, column: 30, text: 'from in keys(reports)' },
+  /* 234 */ { kind: 'where', file, line: 225, column: 35, text: 'done' },
+  /* 235 */ { kind: 'where', file, line: 226, column: 34, text: 'done' },
+  /* 236 */ { kind: 'where', file, line: 228, column: 28, text: 'from in keys(reports)' },
+  /* 237 */ { kind: 'assign', file, line: 229, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 238 */ { kind: 'where', file, line: 232, column: 42, text: 'theirs == ring' },
+  /* 239 */ { kind: 'where', file, line: 233, column: 42, text: 'theirs == ring' },
+  /* 240 */ { kind: 'if', file, line: 233, column: 63, text: 'fencer == self' },
+  /* 241 */ { kind: 'where', file, line: 236, column: 30, text: 'from in keys(reports)' },
+  /* 242 */ { kind: 'if', file, line: 238, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 243 */ { kind: 'assign', file, line: 241, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 244 */ { kind: 'where', file, line: 243, column: 42, text: 'theirs == ring' },
+  /* 245 */ { kind: 'assign', file, line: 245, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 246 */ { kind: 'assign', file, line: 246, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 98, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 100, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 114, column: 8, text: 'done and action != "on"' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 252 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 255 */ { kind: 'when', file, line: 266, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 256 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 257 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
+  /* 258 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
+  /* 263 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 264 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 270 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 272 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 276 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'phase == Acting' },
+  /* 284 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 71, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3417,7 +3398,6 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     },
     { name: 'held', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'unheard', shape: { kind: 'set', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
-    { name: 'version', shape: { kind: 'int' }, durable: false },
     { name: 'time', shape: { kind: 'option', of: LocalTimeShape }, durable: false },
     { name: 'locks', shape: { kind: 'map', key: { kind: 'text' }, of: ShutdownLockShape }, durable: false },
     { name: 'carried', shape: { kind: 'map', key: { kind: 'node' }, of: CarryoverShape }, durable: false },
@@ -3457,7 +3437,6 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Proceed
     | Ask
     | Answer
-    | ProtocolAgreed
     | ClockRead,
   emits: Announce
     | Execute
@@ -3486,7 +3465,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '841ebe085d5bf2bd14e9c58e659ba25bb56d3cf77c88d7f6623c03dfa6bfd2c0',
+  hash: '3c8069a8463b18c4d7555647f59cc6563f4ea979b6d4ae27237dbf100a903588',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -3524,7 +3503,6 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     ProceedShape,
     AskShape,
     AnswerShape,
-    ProtocolAgreedShape,
     ClockReadShape,
   ],
   sends: [],

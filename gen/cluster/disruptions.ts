@@ -812,7 +812,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'a46fab09f06b5a20d4a3045a297f2f65eba6351ce693c78554156612cb6f4751',
+  hash: 'd9244a5361b9329bc6c080c41e00f22f0857ae64171f86192516874887b7c774',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '6fd68572f7a061b62972d23ba92f8ffec0d461349c42987b1dcadd007d8fe522',
+  hash: 'cd45d527fb3a69da31eea105ac8d2e79debb3d11ff2cfce127245006dd3b1c2b',
   config: settings.fields,
   phases: [],
   state: rules.state,

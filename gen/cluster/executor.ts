@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '4d37124d6f3bfbc607b8a6e297b6ddfd7b836e26869b0a806fce84e89482dd0c',
+  hash: 'bd0612fc5467cdeeaf182dc0447e12d4d76951edc24e503f076124c327d2f413',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '38a4210277e2ada15112dac4401337efd640fbd641878cb6ec4e43b0227c3329',
+  hash: '87ad5a1814d56c07f3ab68b296d83cbad73b0002e6b129bafe556b4f10e26bb3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '6b459af2eecc9aa6876dc0980bee8465dc9d575a38fb2004c913e5a20618074f',
+  hash: 'c0ab9c2184a638677d894c0f4591e67612dabc78e154aec53f159de9d0dd18c5',
   config: settings.fields,
   phases: [],
   state: rules.state,

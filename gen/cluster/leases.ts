@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '8e9d20e36ce77f04866574717d960298964cc397f2a7c11eccccf78034e9ea4f',
+  hash: '2bff92ea67809a8f62450740d154cacce224e53e27e2245f2887f1993fa769a3',
   config: settings.fields,
   phases: [],
   state: rules.state,

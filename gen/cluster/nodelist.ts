@@ -555,7 +555,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '4ba1dafdfd1e50331acf4868a0763b7f2d74ef1c4539e05ad686e986844b861c',
+  hash: 'fbd102167ee707f7e0b6f1d423929fcfeff7353c6cffeb3622771f3bf700b176',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '22667f767fa2cda12fc55bf1e902cb2b34020d211a5b34efc8b9566c6fd6bedc',
+  hash: 'ad4243217040e35a445721575cb908a128fbc041f0721ebafeaa064f32fcef16',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'a06c888dc7fff48c8e1eeee06712100aa04321f8da958db2ee7637ce85225a79',
+  hash: '56ea522d26525955f9ed94e7eaf304be080a3559504ec621bdaeacaacf329b2c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
-import { emptyMap, emptySet, has, keysOf, put, subset, union } from '../../src/core/ops.ts'
+import { emptyMap, emptySet, has, keysOf, put, union } from '../../src/core/ops.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
   type Reaction,
@@ -18,16 +18,6 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
-import {
-  type Cluster,
-  type ProtocolAgreed,
-  ProtocolAgreedShape,
-  type Reconfigured,
-  ReconfiguredShape,
-  type Synchronized,
-  SynchronizedShape,
-  ringNodesOf,
-} from '../cluster/messages.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -55,14 +45,14 @@ import {
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:29) */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:28) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:31 */
+/** spec/cluster/versions.mu:30 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -87,10 +77,8 @@ const Multicast$ = maker<Multicast>('kind', 'payload')
 const Foreign$ = maker<Foreign>('version')
 const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 
-/**
- * Increment this whenever the messages or the decisions derived from them change. Version 5 adds `cluster/controller/time`.
- */
-export const protocolVersion: number = 5
+/** Increment this whenever the messages or the decisions derived from them change. */
+export const protocolVersion: number = 4
 
 /** The oldest version that this one can work with. The group's name in `cluster/stacks` ends in this number. */
 export const generation: number = 4
@@ -113,11 +101,6 @@ export interface VersionsState {
   readonly foreign: SortedMap<NodeId, Foreign>
   /** The members of this version whose release cannot run resources on satellites. */
   readonly unable: SortedSet<NodeId>
-  /** The members of this ring, and the version that it uses. */
-  readonly present: SortedSet<NodeId>
-  readonly used: number
-  /** The version that every node of the cluster has, as far as this daemon has seen. */
-  readonly established: number
   readonly armed: SortedSet<Named>
 }
 
@@ -130,9 +113,6 @@ function fresh(): VersionsState {
   return {
     foreign: emptyMap<NodeId, Foreign>(),
     unable: emptySet<NodeId>(),
-    present: emptySet<NodeId>(),
-    used: generation,
-    established: generation,
     armed: emptySet(),
   }
 }
@@ -142,9 +122,6 @@ function copy(state: VersionsState): Open<VersionsState> {
   return {
     foreign: state.foreign,
     unable: state.unable,
-    present: state.present,
-    used: state.used,
-    established: state.established,
     armed: state.armed,
   }
 }
@@ -153,10 +130,7 @@ function copy(state: VersionsState): Open<VersionsState> {
 function react(name: string): Reaction<VersionsWork> {
   return match<string, Reaction<VersionsWork>>(name)
     .with('start', () => () => {})
-    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
-    .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
-    .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
-    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Regular', () => x => onRegular(x))
     .with('SyncDone', () => x => onSyncDone(x))
     .with('Deliver', () => onlyFor(
       'payload',
@@ -167,31 +141,14 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:45 */
-function onProtocolAgreed(x: VersionsWork, { protocol }: ProtocolAgreed): void {
+/** spec/cluster/versions.mu:39 */
+function onRegular(x: VersionsWork): void {
   const { state } = x
-  state.used = x.wrote(3, protocol)
+  state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
+  state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:46 */
-function onSynchronized(x: VersionsWork, { cluster }: Synchronized): void {
-  establish(x, cluster)
-}
-
-/** spec/cluster/versions.mu:47 */
-function onReconfigured(x: VersionsWork, { cluster }: Reconfigured): void {
-  establish(x, cluster)
-}
-
-/** spec/cluster/versions.mu:52 */
-function onRegular(x: VersionsWork, { members }: Regular): void {
-  const { state } = x
-  state.present = x.wrote(4, members)
-  state.foreign = x.wrote(5, emptyMap<NodeId, Foreign>())
-  state.unable = x.wrote(6, emptySet<NodeId>())
-}
-
-/** spec/cluster/versions.mu:57 */
+/** spec/cluster/versions.mu:43 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -199,27 +156,27 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:61 */
+/** spec/cluster/versions.mu:47 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
     if (payload.kind === 'GroupMcast') {
       const { group, pid: version } = payload
-      if (x.asked(7, group === versionGroup && version !== generation)) {
+      if (x.asked(4, group === versionGroup && version !== generation)) {
         note(x, peer, version)
         break matched
       }
     }
     if (payload.kind === 'GroupMcast') {
       const { group: group2, body: body2 } = payload
-      if (x.asked(8, group2 === versionGroup && body2 === '')) {
-        state.unable = x.wrote(9, union(state.unable, setOf<NodeId>([peer])))
+      if (x.asked(5, group2 === versionGroup && body2 === '')) {
+        state.unable = x.wrote(6, union(state.unable, setOf<NodeId>([peer])))
         break matched
       }
     }
     if (payload.kind === 'GroupMcast') {
       const { group: group3 } = payload
-      if (x.asked(10, group3 === unversionedGroup)) {
+      if (x.asked(7, group3 === unversionedGroup)) {
         note(x, peer, null)
         break matched
       }
@@ -231,20 +188,11 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:48 */
-function establish(x: VersionsWork, cluster: Cluster): void {
-  const { state } = x
-  state.established = x.wrote(
-    0,
-    subset(ringNodesOf(cluster), state.present) ? state.used : Math.min(state.established, state.used),
-  )
-}
-
-/** spec/cluster/versions.mu:72 */
+/** spec/cluster/versions.mu:58 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
-  if (!x.asked(1, !has(keysOf(state.foreign), node))) return // once on each ring
-  state.foreign = x.wrote(2, put(state.foreign, node, Foreign$({ version })))
+  if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
+  state.foreign = x.wrote(1, put(state.foreign, node, Foreign$({ version })))
   x.emit(Incompatible$({ kind: 'Incompatible', node, version }))
 }
 
@@ -255,48 +203,42 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 49, column: 5, text: 'established := if ringNodesOf(cluster) subset present then used else min(established, used)', field: 'established' },
-  /* 1 */ { kind: 'when', file, line: 73, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 2 */ { kind: 'assign', file, line: 74, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 45, column: 33, text: 'used := protocol', field: 'used' },
-  /* 4 */ { kind: 'assign', file, line: 53, column: 5, text: 'present := members', field: 'present' },
-  /* 5 */ { kind: 'assign', file, line: 54, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 6 */ { kind: 'assign', file, line: 55, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 63, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 8 */ { kind: 'where', file, line: 67, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 9 */ { kind: 'assign', file, line: 67, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 10 */ { kind: 'where', file, line: 68, column: 40, text: 'group == unversionedGroup' },
+  /* 0 */ { kind: 'when', file, line: 59, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 40, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 41, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 49, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 53, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 53, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 54, column: 40, text: 'group == unversionedGroup' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
   state: [
     { name: 'foreign', shape: { kind: 'map', key: { kind: 'node' }, of: ForeignShape }, durable: false },
     { name: 'unable', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'present', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
-    { name: 'used', shape: { kind: 'int' }, durable: false },
-    { name: 'established', shape: { kind: 'int' }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:33 */
+/** spec/cluster/versions.mu:32 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
-  hears: ProtocolAgreed | Synchronized | Reconfigured | Regular | SyncDone | Deliver,
+  hears: Regular | SyncDone | Deliver,
   emits: Incompatible | Multicast,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '80920520d046545e7d736a9c67495d4e0d57c6350edb77a4d33abe0971e80d5c',
+  hash: 'eb5769bf6c1baddf2114d7844a9f34fc4dff3139610a64a51cf65bc22397014e',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [ProtocolAgreedShape, SynchronizedShape, ReconfiguredShape, RegularShape, SyncDoneShape, DeliverShape],
+  hears: [RegularShape, SyncDoneShape, DeliverShape],
   sends: [],
   emits: [IncompatibleShape, MulticastShape],
   sites,

@@ -96,16 +96,8 @@ export type Failures = Rec & {
   readonly reason: string
 }
 
-/**
- * A promotion score on a node. Agents set transient ones; a `permanent` one is a node attribute in the configuration.
- * (spec/policy/cib.mu:75)
- */
-export type Promotion = Rec & {
-  readonly name: string
-  readonly number: number | null
-  readonly score: number
-  readonly permanent: boolean
-}
+/** A promotion score that an agent has set on a node. (spec/policy/cib.mu:75) */
+export type Promotion = Rec & { readonly name: string; readonly number: number | null; readonly score: number }
 
 /**
  * A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
@@ -211,7 +203,7 @@ export type Calendar = Rec & {
 
 /**
  * A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
- * its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that earlier releases can read a CIB without dates.
+ * its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that a CIB which an earlier release has stored keeps its format.
  * (spec/policy/cib.mu:129)
  */
 export type Constraint =
@@ -352,7 +344,6 @@ export const PromotionShape: RecordShape = {
     { name: 'name', shape: { kind: 'text' } },
     { name: 'number', shape: { kind: 'option', of: { kind: 'int' } } },
     { name: 'score', shape: { kind: 'int' } },
-    { name: 'permanent', shape: { kind: 'bool' } },
   ],
 }
 

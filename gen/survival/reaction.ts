@@ -144,7 +144,7 @@ const Request$ = maker<Request>('host', 'on')
 const Defect$ = maker<Defect>('name', 'host', 'task')
 const Copy$ = maker<Copy>('name', 'host')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
-const Promotion$ = maker<Promotion>('name', 'number', 'score', 'permanent')
+const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const defaultPromotionScore: number = 5
 
@@ -543,7 +543,10 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
         alter(itemAt(cluster2.cib.nodes, h, '280:3'), {
           promotions: new List<Promotion>(
             itemAt(cluster2.cib.nodes, h, '282:14').promotions.items.filter(
-              p => p.name !== job.name || p.number !== job.number || p.score < 0 || p.permanent
+              p => p.name !== job.name ||
+                p.number !== job.number ||
+                p.score < 0 ||
+                has(cluster2.permanentlyScored, p.name)
             ),
           ),
         }),
@@ -585,7 +588,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
             alter(itemAt(cluster2.cib.nodes, n, '298:7'), {
               promotions: append(
                 itemAt(cluster2.cib.nodes, n, '299:9').promotions,
-                Promotion$({ name: job.name, number: job.number, score, permanent: false }),
+                Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
             '298:7',

@@ -27,6 +27,7 @@ export type Situation = Rec & {
   readonly defects: SortedSet<Defect>
   readonly silent: SortedSet<string>
   readonly away: SortedSet<number>
+  readonly permanentlyScored: SortedSet<string>
   readonly standby: SortedSet<number>
   readonly maintenance: SortedSet<number>
   readonly revoked: SortedSet<string>
@@ -53,6 +54,7 @@ export const SituationShape: RecordShape = {
     { name: 'defects', shape: { kind: 'set', of: DefectShape } },
     { name: 'silent', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'away', shape: { kind: 'set', of: { kind: 'int' } } },
+    { name: 'permanentlyScored', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'standby', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'maintenance', shape: { kind: 'set', of: { kind: 'int' } } },
     { name: 'revoked', shape: { kind: 'set', of: { kind: 'text' } } },
@@ -61,18 +63,29 @@ export const SituationShape: RecordShape = {
 }
 
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
-const Situation$ = maker<Situation>('cib', 'defects', 'silent', 'away', 'standby', 'maintenance', 'revoked', 'outvoted')
+const Situation$ = maker<Situation>(
+  'cib',
+  'defects',
+  'silent',
+  'away',
+  'permanentlyScored',
+  'standby',
+  'maintenance',
+  'revoked',
+  'outvoted',
+)
 
 /** The attribute value "1", which also counts as true. */
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/survival/situation.mu:25 */
+/** spec/survival/situation.mu:27 */
 export function stateWithoutFaults(cib: Cib): Situation {
   return Situation$({
     cib,
     defects: emptySet<Defect>(),
     silent: emptySet<string>(),
     away: emptySet<number>(),
+    permanentlyScored: emptySet<string>(),
     standby: emptySet<number>(),
     maintenance: emptySet<number>(),
     revoked: emptySet<string>(),
@@ -82,23 +95,23 @@ export function stateWithoutFaults(cib: Cib): Situation {
 
 /**
  * The node's `#kind` attribute: "cluster", "remote" or "container". A satellite, which has no connection resource, counts as "remote".
- * (spec/survival/situation.mu:38)
+ * (spec/survival/situation.mu:41)
  */
 export function kindOf(node: NodeEntry): string {
   return isSatellite(node) ? 'remote' : textValue(merged(take(node.permanent, 1), emptyContext), '#kind', 'cluster')
 }
 
-/** The corosync nodes. Any other node is online only while its connection is. (spec/survival/situation.mu:42) */
+/** The corosync nodes. Any other node is online only while its connection is. (spec/survival/situation.mu:45) */
 export function ringNodes(cib: Cib): SortedSet<number> {
-  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '42:81')) === 'cluster'))
+  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '45:81')) === 'cluster'))
 }
 
-/** The corosync nodes that are online. (spec/survival/situation.mu:45) */
+/** The corosync nodes that are online. (spec/survival/situation.mu:48) */
 export function members(cib: Cib): SortedSet<number> {
-  return only(ringNodes(cib), h => isUp(itemAt(cib.nodes, h, '45:73')))
+  return only(ringNodes(cib), h => isUp(itemAt(cib.nodes, h, '48:73')))
 }
 
-/** spec/survival/situation.mu:47 */
+/** spec/survival/situation.mu:50 */
 export function isUp(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.member > 0
@@ -107,7 +120,7 @@ export function isUp(node: NodeEntry): boolean {
 
 /**
  * Recomputes quorum and the DC after a membership change. In a cluster of two, each node is quorate alone, as with corosync's
- * `two_node`. (spec/survival/situation.mu:54)
+ * `two_node`. (spec/survival/situation.mu:57)
  */
 export function updateQuorumAndDc(cluster: Situation): Situation {
   let cluster2: Situation = cluster
@@ -124,21 +137,21 @@ export function updateQuorumAndDc(cluster: Situation): Situation {
           nodes: replaceAt(
             cluster2.cib.nodes,
             h,
-            alter(itemAt(cluster2.cib.nodes, h, '62:9'), {
+            alter(itemAt(cluster2.cib.nodes, h, '65:9'), {
               permanent: replaceAt(
-                itemAt(cluster2.cib.nodes, h, '62:9').permanent,
+                itemAt(cluster2.cib.nodes, h, '65:9').permanent,
                 0,
-                alter(itemAt(itemAt(cluster2.cib.nodes, h, '62:9').permanent, 0, '62:9'), {
+                alter(itemAt(itemAt(cluster2.cib.nodes, h, '65:9').permanent, 0, '65:9'), {
                   values: put(
-                    itemAt(itemAt(cluster2.cib.nodes, h, '62:9').permanent, 0, '62:9').values,
+                    itemAt(itemAt(cluster2.cib.nodes, h, '65:9').permanent, 0, '65:9').values,
                     '#is_dc',
                     booleanValue(h === first(up)),
                   ),
                 }),
-                '62:9',
+                '65:9',
               ),
             }),
-            '62:9',
+            '65:9',
           ),
         }),
       })
@@ -147,19 +160,19 @@ export function updateQuorumAndDc(cluster: Situation): Situation {
   return cluster2
 }
 
-/** spec/survival/situation.mu:66 */
+/** spec/survival/situation.mu:69 */
 export function booleanValue(truth: boolean): Value {
   return Value$({ text: truth ? 'true' : 'false', truth, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** spec/survival/situation.mu:86 */
+/** spec/survival/situation.mu:89 */
 export function withoutAttributes(blocks: List<Block>, names: SortedSet<string>): List<Block> {
   return new List<Block>(blocks.items.map(b => alter(b, { values: dropKeys(b.values, names) })))
 }
 
 /**
  * Sets or deletes a permanent node attribute. It is set in the first nvpair set, which has the built-in attributes and always applies.
- * (spec/survival/situation.mu:90)
+ * (spec/survival/situation.mu:93)
  */
 export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): NodeEntry {
   let node: NodeEntry = alter(given2, {
@@ -171,10 +184,10 @@ export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): 
       permanent: replaceAt(
         node.permanent,
         0,
-        alter(itemAt(node.permanent, 0, '95:14'), {
-          values: put(itemAt(node.permanent, 0, '95:14').values, name2, valueOne),
+        alter(itemAt(node.permanent, 0, '98:14'), {
+          values: put(itemAt(node.permanent, 0, '98:14').values, name2, valueOne),
         }),
-        '95:14',
+        '98:14',
       ),
     })
   }

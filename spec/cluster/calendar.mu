@@ -5,9 +5,6 @@ use policy/cib: Calendar, Cib, Constraint
 use policy/dates: DateExpression, LocalTime, holdsAt, nextChanges
 use policy/values: NameValueSet, Rule
 
-/// The first version of the controllers' protocol that has date rules and shutdown locks (see `cluster/versions`).
-const timedProtocol: int = 5
-
 /// The time as of which a CIB is compiled and stored.
 const timeOfCompilation: LocalTime = LocalTime(utc: 0, offset: 0)
 
@@ -24,13 +21,6 @@ fn calendarOf(cib: Cib): Calendar? = match last(cib.constraints) {
   Some(DateRules(calendar)) => Some(calendar)
   _ => None
 }
-
-/// Whether members with this version of the protocol can decode the CIB.
-fn isReadableIn(protocol: int, cib: Cib): bool = protocol >= timedProtocol or calendarOf(cib) == None
-
-/// Whether a change may be stored, if all nodes of the cluster are known to have the version `established`.
-fn staysReadable(established: int, before: Cib, after: Cib): bool =
-  isReadableIn(established, after) or not isReadableIn(established, before)
 
 fn datesIn(cib: Cib): set<DateExpression> = match calendarOf(cib) {
   Some(calendar) => calendar.dates

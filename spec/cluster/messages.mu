@@ -201,7 +201,7 @@ type ControllerMessage as "CibWord" =
   | ClockTick as "Ticks"(now: int)
   // The startup timeout has expired: the cluster stops waiting for nodes that have not joined.
   | StartupTimeout as "Enough"
-  // Time (`cluster/controller/time`), from version 5.
+  // Time (`cluster/controller/time`).
   // Sent before `StateReport`, unless it is empty.
   | CarriedOver(ring: Ring, carryover: Carryover)
   // A reading of the senior member's clock.
@@ -250,8 +250,6 @@ signal TicketStopped(ticket: text)
 signal FirstCib(cluster: Cluster)
 /// From replication, at startup: the stored CIB.
 signal Loaded(cluster: Cluster)
-/// From replication, before `Synchronized`: the new ring uses this version of the protocol.
-signal ProtocolAgreed(protocol: int)
 /// From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
 /// this node's previous configuration.
 signal Synchronized(cluster: Cluster, changed: set<text>)

@@ -26,9 +26,7 @@ use cluster/properties: Revised, Acknowledged, Superseded, InForce
 use cluster/nodelist: AmendNodes
 use policy/values: NameValueSet, merged, emptyContext, boolValue
 use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announced, SubmitRequest, RequestAnswered,
-  Withdraw, FirstCib, Loaded, ProtocolAgreed, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue,
-  ringNodesOf
-use cluster/calendar: isReadableIn
+  Withdraw, FirstCib, Loaded, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue, ringNodesOf
 use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
 use cluster/versions: protocolVersion
@@ -228,7 +226,6 @@ machine Replicator {
         offers[from] := Offer(revision: theirs, served: running, protocol: version)
         when replicas subset keys(offers) else "some members have not offered their revision yet"
         protocol := min([offer.protocol for _, offer in offers])
-        emit ProtocolAgreed(protocol)
         if allHaveIt() {
           adopt(configuration())
         } else if self == newest() {
@@ -360,8 +357,7 @@ machine Replicator {
       return true
     }
     let results = if isCurrent(edit.base) then edited(before.cluster, edit) else []
-    // A member of an earlier version refuses a result that it cannot decode, so all others must too.
-    if results == [] or not isReadableIn(protocol, results[0].cib) {
+    if results == [] {
       confirmEpoch()
       return false
     }

@@ -10,10 +10,9 @@
 /// the cluster has used it. Nodes can then be upgraded one at a time, and go back until the last one has been upgraded.
 
 use totem/types: Deliver, Multicast, Regular, SyncDone
-use cluster/messages: Cluster, ProtocolAgreed, Reconfigured, Synchronized, ringNodesOf
 
-/// Increment this whenever the messages or the decisions derived from them change. Version 5 adds `cluster/controller/time`.
-const protocolVersion: int = 5
+/// Increment this whenever the messages or the decisions derived from them change.
+const protocolVersion: int = 4
 /// The oldest version that this one can work with. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 
@@ -36,21 +35,8 @@ machine Versions {
     foreign: map<Node, Foreign> = {}
     /// The members of this version whose release cannot run resources on satellites.
     unable: set<Node> = {}
-    /// The members of this ring, and the version that it uses.
-    present: set<Node> = {}
-    used: int = generation
-    /// The version that every node of the cluster has, as far as this daemon has seen.
-    established: int = generation
   }
-  on ProtocolAgreed(protocol) { used := protocol }
-  on Synchronized(cluster) { establish(cluster) }
-  on Reconfigured(cluster) { establish(cluster) }
-  routine establish(cluster: Cluster) {
-    established := if ringNodesOf(cluster) subset present then used else min(established, used)
-  }
-
-  on Regular(members) {
-    present := members
+  on Regular {
     foreign := {}
     unable := {}
   }

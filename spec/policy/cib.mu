@@ -71,8 +71,8 @@ type FailCountEntry as "Failures" = {
   reason: text = ""
 }
 
-/// A promotion score on a node. Agents set transient ones; a `permanent` one is a node attribute in the configuration.
-type Promotion = { name: text, number: int?, score: int, permanent: bool = false }
+/// A promotion score that an agent has set on a node.
+type Promotion = { name: text, number: int?, score: int }
 
 /// A node's `node_state`. `member` and `online` are the times at which it joined the cluster and the controller group (0: it is
 /// not in it; -1: it never was).
@@ -125,7 +125,7 @@ type Ticket = { ticket: text, resource: int, role: int, loss: text }
 /// All date expressions of a CIB, the resources whose parameters depend on one, and the time at which they were evaluated.
 type Calendar = { dates: set<DateExpression>, parameters: set<text>, time: LocalTime }
 /// A constraint, named after its XML element. `Unowned` is an extension of Muster (see constraints/unowned.mu). `DateRules` is only for
-/// its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that earlier releases can read a CIB without dates.
+/// its controller (see `cluster/calendar`), and comes last. It is no field of `Cib`, so that a CIB which an earlier release has stored keeps its format.
 type Constraint =
   | RscLocation as "Places"(Location)
   | RscColocation as "Together"(ColocationConstraint)

@@ -280,7 +280,7 @@ fn withdrawPromotionScore(inout cluster: ClusterState, h: int, job: Job) {
   cluster.cib.nodes[h].promotions := [
     p
     for p in cluster.cib.nodes[h].promotions
-    where p.name != job.name or p.number != job.number or p.score < 0 or p.permanent
+    where p.name != job.name or p.number != job.number or p.score < 0 or p.name in cluster.permanentlyScored
   ]
 }
 

@@ -15,6 +15,8 @@ type ClusterState as "Situation" = {
   unresponsive as "silent": set<text>,
   // These nodes were lost or fenced, and have not returned.
   lostNodes as "away": set<int>,
+  // The resources whose promotion scores are node attributes in the configuration, which a stop does not remove.
+  permanentlyScored: set<text>,
   // The remaining fields record the injected faults that a later event may undo. `revoked` lists tickets.
   standby: set<int>,
   maintenance: set<int>,
@@ -28,6 +30,7 @@ fn stateWithoutFaults(cib: Cib): ClusterState =
     defects: {},
     unresponsive: {},
     lostNodes: {},
+    permanentlyScored: {},
     standby: {},
     maintenance: {},
     revoked: {},

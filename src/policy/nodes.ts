@@ -115,7 +115,6 @@ export function nodesOf(
           }),
         ),
       })
-      const transientSets = blocksOf(document, transient, 'instance_attributes').items
       const compare = digestComparer(document, resources, values)
       return make.node({
         name,
@@ -124,9 +123,12 @@ export function nodesOf(
           ...blocksOf(document, element, 'instance_attributes').items,
           ...utilizationOf(document, element),
         ]),
-        transient: new List([...transientSets, ...utilizationOf(document, transient)]),
+        transient: new List([
+          ...blocksOf(document, transient, 'instance_attributes').items,
+          ...utilizationOf(document, transient),
+        ]),
         failures: failuresOf(attributes),
-        promotions: promotionsOf(attributes, name => !transientSets.some(one => one.values.has(name))),
+        promotions: promotionsOf(attributes),
         health: new List(
           [...attributes].filter(([key]) => key.startsWith('#health')).map(([, text]) => readingOf(text)),
         ),
@@ -171,10 +173,7 @@ function failuresOf(attributes: ReadonlyMap<string, string>): List<Failures> {
 }
 
 /** Parses the promotion scores, which agents set as `master-NAME`. */
-export function promotionsOf(
-  attributes: ReadonlyMap<string, string>,
-  isPermanent: (name: string) => boolean = () => false,
-): List<Promotion> {
+export function promotionsOf(attributes: ReadonlyMap<string, string>): List<Promotion> {
   const found = [...attributes].flatMap(([name, value]) => {
     const parts = /^master-(.+?)(?::(\d+))?$/.exec(name)
     const number = parts?.[2]
@@ -184,7 +183,6 @@ export function promotionsOf(
             name: parts[1] as string,
             number: number === undefined ? null : Number(number),
             score: readingOf(value).score ?? 0,
-            permanent: isPermanent(name),
           }),
         ]
       : []

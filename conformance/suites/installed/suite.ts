@@ -3,7 +3,7 @@ import { labSuite } from '../services/lab-suite.ts'
 import type { SuiteResult } from '../suite.ts'
 import { defaults } from './defaults.ts'
 import { exporter } from './exporter.ts'
-import { newerFeatures } from './newer-features.ts'
+import { datesAfterRestart } from './dates.ts'
 import { rollingUpgrade } from './rolling-upgrade.ts'
 import { setups } from './setup.ts'
 import { chromium, statusPage } from './status-page.ts'
@@ -20,7 +20,7 @@ export function installed(): Promise<SuiteResult> {
       rollingUpgrade,
       ...takeovers,
       ...upgrades,
-      ...newerFeatures,
+      datesAfterRestart,
       ...watchdogs,
       ...setups,
       statusPage,

@@ -68,7 +68,7 @@ const AttributeUpdate$ = maker<AttributeUpdate>('node', 'name', 'assignment', 'p
 const PromotedByScore$ = maker<PromotedByScore>('kind', 'resource')
 const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
 const ScoreRequested$ = maker<ScoreRequested>('kind', 'resource', 'machine')
-const Promotion$ = maker<Promotion>('name', 'number', 'score', 'permanent')
+const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 /** spec/cluster/models/attributes.mu:22 */
 export function unscored(given2: Cluster): Cluster {
@@ -199,7 +199,7 @@ function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
 /** spec/cluster/models/attributes.mu:43 */
 function score(x: AttributeCallsWork, node: NodeId): void {
   x.emit(ScoreRequested$({ kind: 'ScoreRequested', resource: 'web', machine: node }))
-  const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1, permanent: false }) })
+  const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1 }) })
   update(
     x,
     AttributeUpdate$({
@@ -256,7 +256,7 @@ export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, 
   kind: 'machine',
   name: 'AttributeCalls',
   module: 'cluster/models/attributes',
-  hash: 'c10935dfd50690bc156b2a178753cdcf85ff5113a18fc74f85ea12d6099765b6',
+  hash: 'd2cc380fef0ef1ab96dcc2ee9e7d709c0623fc12a3a75d6fb805102bd7c2996a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -54,7 +54,7 @@ const Cib$ = maker<Cib>(
   'tickets',
 )
 const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
-const Promotion$ = maker<Promotion>('name', 'number', 'score', 'permanent')
+const Promotion$ = maker<Promotion>('name', 'number', 'score')
 const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Needs$ = maker<Constraint>('kind', '_1')
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
@@ -175,9 +175,7 @@ export function promotable(given2: Cluster, notify: boolean): Cluster {
     cib: alter(given2.cib, {
       nodes: new List<NodeEntry>(
         given2.cib.nodes.items.map(
-          n => alter(n, {
-            promotions: List.of<Promotion>(Promotion$({ name: 'web', number: null, score: 5, permanent: false })),
-          })
+          n => alter(n, { promotions: List.of<Promotion>(Promotion$({ name: 'web', number: null, score: 5 })) })
         ),
       ),
       resources: List.of<ResourceEntry>(

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '63af689f97af7b362d5c1f51b086001a3cff671da353a222dd5bd10dcaad9b7c',
+  hash: '0bf83624ed3c527405d8ac1103fa57981be06f77bcf181c6c8c7f0b1bcaa4f67',
   config: settings.fields,
   phases: [],
   state: rules.state,

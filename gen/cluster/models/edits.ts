@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '7b5ec715198f0712b587da9a7459bfacfff50a26af1562721776cf609ef302cb',
+  hash: '7d4db77f08bad84c535d58e70f248830848d28597c58400ecd6e12683a6d9cb9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'f29a7eda09b9b155cc877fde024b3ee8d9274d5b69e98da4146f6c73d48206e5',
+  hash: 'f4f7c115b2c1a130e288f46ee29504869e918e72df905531c4529e3ee083f839',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '84a6deac985685d96c92d1cc6dd1fec66947709471af03acfc5435e32e9ee28b',
+  hash: '14681402789f46343c7d0a5d9330b5d40f18edcdb82318e8b8dd990979b122bd',
   config: settings.fields,
   phases: [],
   state: rules.state,

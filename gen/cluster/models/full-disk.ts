@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '578363e6b1ae2daa68e352e5652c92b7aaf6f84b21dfd358489bf7bcc32a3f1e',
+  hash: '0883207ec0d662329a22468d990dca99ebbdc61ffab5d44950b02c5bbd9ab713',
   config: settings.fields,
   phases: [],
   state: rules.state,

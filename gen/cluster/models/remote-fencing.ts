@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'ffa75bfcd7b5c431a903b85d688f21afc2688445264ddc485095a9858a0b96cb',
+  hash: '406fb490658589e8a244ec1433d2e2ecc6ee8bca89f5bddac0407ed537b1b331',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '75a5a8a31084e0b1a1e926f660aec4233fe8440b5e5c994ac93f428102221c5f',
+  hash: '95d840c903fefdc4ff741a5e15de1be13be639b1e19d4901a5d62837d7f792b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

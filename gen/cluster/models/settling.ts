@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'ea6a6d952839e0a0741bbe33c4b1ccb5802f1cfe30c08fb6d0f7474d5582246c',
+  hash: '6561b4861fb99fac992fc499254b16c448c751e6b04bfdfd854241a2ad9b851c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -21,8 +21,6 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { calendarOf, timeOfCompilation } from '../../cluster/calendar.ts'
 import type { CleanupRequest } from '../../cluster/cleanup.ts'
 import {
-  type Announce,
-  AnnounceShape,
   type Ask,
   AskShape,
   type ClockRead,
@@ -252,7 +250,7 @@ export const WallClock: Machine<WallClockConfig, WallClockState, {
   kind: 'machine',
   name: 'WallClock',
   module: 'cluster/models/time',
-  hash: '2e4375d8fc548210bad89c316a70b72255f108423b176cdcc57842689de1f8ff',
+  hash: 'cb264e5f7c2b5b6832b98c02134fe3c8c36490dbd0fdd81ae2797658867db714',
   config: settingsOfWallClock.fields,
   phases: [],
   state: rulesOfWallClock.state,
@@ -355,7 +353,7 @@ export const RuleTimes: Machine<RuleTimesConfig, RuleTimesState> = {
   kind: 'monitor',
   name: 'RuleTimes',
   module: 'cluster/models/time',
-  hash: 'f4f863fe80d52c4d3921b5b15f0c8b3e23bae0fea28af70622f04e98104a6e0c',
+  hash: '62f44663dc8efaa570df45a3d0cfccf7406492760dd8cff8fa67e23cfc4c64a3',
   config: settingsOfRuleTimes.fields,
   phases: [],
   state: rulesOfRuleTimes.state,
@@ -370,80 +368,4 @@ export const RuleTimes: Machine<RuleTimesConfig, RuleTimesState> = {
   initial: (context, kept) => firstState(rulesOfRuleTimes, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfRuleTimes, context, state, input, watch),
   quick: quickStep(rulesOfRuleTimes, copyOfRuleTimes),
-}
-
-export interface OnlyVersion4Config {}
-
-export interface OnlyVersion4State {
-  readonly armed: SortedSet<Named>
-}
-
-type OnlyVersion4Given = Given<OnlyVersion4Config>
-type OnlyVersion4Reading = Reading<OnlyVersion4Config, OnlyVersion4State>
-type OnlyVersion4Work = Work<OnlyVersion4Config, OnlyVersion4State>
-
-/** The state before `start`. */
-function freshOfOnlyVersion4(): OnlyVersion4State {
-  return {
-    armed: emptySet(),
-  }
-}
-
-/** A state to write to. */
-function copyOfOnlyVersion4(state: OnlyVersion4State): Open<OnlyVersion4State> {
-  return {
-    armed: state.armed,
-  }
-}
-
-/** Which handler takes an input of this name, or why none does. */
-function reactOfOnlyVersion4(name: string): Reaction<OnlyVersion4Work> {
-  return match<string, Reaction<OnlyVersion4Work>>(name)
-    .with('start', () => () => {})
-    .with('Announce', () => (x, { body, at }) => onAnnounce(x, body as Announce, at))
-    .otherwise(() => ignoring('not handled here'))
-}
-
-/** spec/cluster/models/time.mu:199 */
-function onAnnounce(x: OnlyVersion4Work, { word: msg }: Announce, node: NodeId): void {
-  x.assert(0, 'understood', !(msg.kind === 'CarriedOver' || msg.kind === 'TimeReached'))
-}
-
-const settingsOfOnlyVersion4: Settings<OnlyVersion4Config> = {
-  fields: [],
-  defaults: {},
-  requires: [],
-}
-
-const sitesOfOnlyVersion4: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 200, column: 24, text: 'not (msg is CarriedOver(_, _) or msg is TimeReached(_, _))' },
-]
-
-const rulesOfOnlyVersion4: Rules<OnlyVersion4Config, OnlyVersion4State> = {
-  state: [],
-  fresh: freshOfOnlyVersion4,
-  react: reactOfOnlyVersion4,
-  draft: (before, write) => produce<OnlyVersion4State, Open<OnlyVersion4State>>(before, write),
-}
-
-/** Watches for the messages of version 5. (spec/cluster/models/time.mu:198) */
-export const OnlyVersion4: Machine<OnlyVersion4Config, OnlyVersion4State> = {
-  kind: 'monitor',
-  name: 'OnlyVersion4',
-  module: 'cluster/models/time',
-  hash: '444eca809ae09a4954c906db210e1a75562ffdc638e1563f3073f1c74b56bf8e',
-  config: settingsOfOnlyVersion4.fields,
-  phases: [],
-  state: rulesOfOnlyVersion4.state,
-  timers: [],
-  receives: [],
-  hears: [AnnounceShape],
-  sends: [],
-  emits: [],
-  sites: sitesOfOnlyVersion4,
-  rules: rulesOfOnlyVersion4,
-  configure: (self, given) => configure(settingsOfOnlyVersion4, self, given),
-  initial: (context, kept) => firstState(rulesOfOnlyVersion4, context, kept),
-  step: (context, state, input, watch) => takeStep(rulesOfOnlyVersion4, context, state, input, watch),
-  quick: quickStep(rulesOfOnlyVersion4, copyOfOnlyVersion4),
 }

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '9310044b3490682b2d219efeb532dce0b5eb4e3c33b44e73c4793c01880feb3a',
+  hash: '3440c79aad045646504acbb9d822c72a3610d680c4575144f5866558b2f0501e',
   config: settings.fields,
   phases: [],
   state: rules.state,

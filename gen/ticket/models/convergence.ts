@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '19700479c485f0253f756062bde96e611e6dc43b3cc4c36ad0a93205647e1d72',
+  hash: '97fed4bc7ee81524253a1a5a75f2d4cb087eeda6450eb03713f10267777d7e7c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '67f4b2d9d5369b354cf1ae44b425d6dae2da61e42b8776adccf97e6774983966',
+  hash: '34d0b2a8ef90e4658f029ff1922f229b2e3053ce9c6beb155099c490e9def50b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -11,17 +11,13 @@
 use policy/cib: Cib
 use policy/dates: LocalTime
 use policy/state: SchedulerState
-use cluster/calendar: calendarOf, evaluatedAt, isOutdatedAt, timeAfter, timeOfCompilation, timedProtocol,
-  upcomingChanges
+use cluster/calendar: calendarOf, evaluatedAt, isOutdatedAt, timeAfter, timeOfCompilation, upcomingChanges
 use cluster/cleanup: CleanupRequest, covers
 use cluster/shutdown-locks: ShutdownLocks, datedAt, expiredAt, expiriesOf, locksAfter, locksInForce
-use cluster/versions: protocolVersion
-use cluster/messages: Announce, Carryover, ClockRead, ProtocolAgreed, ReadClock
+use cluster/messages: Announce, Carryover, ClockRead, ReadClock
 
 part of Controller {
   state {
-    /// The version of the controllers' protocol that this ring uses.
-    version: int = protocolVersion
     /// The cluster's time: the last reading that was delivered.
     time: LocalTime? = None
     locks: ShutdownLocks = {}
@@ -41,10 +37,8 @@ part of Controller {
 
   // ---------------------------------------------------------------- a new ring
 
-  on ProtocolAgreed(protocol) { version := protocol }
-
   routine sendCarryover() {
-    when version >= timedProtocol and (time != None or locks != {}) else "there is nothing that all members could read"
+    when time != None or locks != {} else "there is nothing to carry over"
     emit Announce(msg: CarriedOver(ring, carryover: Carryover(time: time, locks: locks)))
   }
 
@@ -100,7 +94,6 @@ part of Controller {
 
   /// Records the locks of a new transition. If it still had a lock that has now ended, another transition must follow.
   routine recordLocks(work: SchedulerState) {
-    when version >= timedProtocol else "a member of an earlier version would not keep the lock"
     let kept = locksAfter(work, replica.cluster.hosts, locks)
     if not keys(locksInForce(replica.cluster, locks)) subset keys(kept) { partial := true }
     locks := kept

@@ -156,7 +156,7 @@ model MixedReleases of ClusterGuarantees {
   nodes members: 2 of Controlled {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: sized(3) },
-    Replicator { protocol: 6 }
+    Replicator { protocol: 5 }
   }
   nodes older: 1 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: sized(3) } }
   nodes room: 1 of Rooms
@@ -167,7 +167,7 @@ model MixedReleases of ClusterGuarantees {
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == 3
   always commonProtocol:
     forall n in members:
-      n.Controller.phase == Acting implies n.Replicator.protocol == (if 3 in n.replicas then 5 else 6)
+      n.Controller.phase == Acting implies n.Replicator.protocol == (if 3 in n.replicas then 4 else 5)
   sometimes failsOver: 2.Trials.active
   expect holds, distinct 93
 }

@@ -9,7 +9,7 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: Announce, ClockRead, Cluster, Planned, ReadClock, SubmitRequest
+use cluster/messages: ClockRead, Cluster, Planned, ReadClock, SubmitRequest
 use cluster/cleanup: CleanupRequest
 use cluster/properties: ActiveOnce, FencedIsOff, placesOf
 use cluster/disruptions: NoNeedlessDisruption
@@ -192,31 +192,4 @@ model LockEnds of LockExpires {
     operator Kill at { 1 } <= 1
   }
   expect holds, distinct 18_048
-}
-
-/// Watches for the messages of version 5.
-monitor OnlyVersion4 {
-  on Announce(msg) at node {
-    assert understood: not (msg is CarriedOver(_, _) or msg is TimeReached(_, _))
-  }
-}
-
-/// Node 3 has version 4 of the protocol, so the others keep no lock, and send nothing that it cannot read.
-model LockWithOlderMember of ClusterGuarantees {
-  nodes members: 2 of Timed { RoomPort { room: 4, quorum: 2 }, Controller { initial: locking(3, 0) } }
-  nodes older: 1 of Timed {
-    RoomPort { room: 4, quorum: 2 },
-    Controller { initial: locking(3, 0) },
-    Replicator { protocol: 4 }
-  }
-  nodes room: 1 of Rooms
-  world {
-    gone after DaemonExited
-    operator Command(wish in { Shutdown }) at { 1 } <= 1
-  }
-  monitors ActiveOnce, OnlyVersion4
-  begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == 3
-  always eventually failsOver: placesOf(ActiveOnce.active, web) != {}
-  sometimes movesOn: 2.Trials.active
-  expect holds, distinct 155
 }

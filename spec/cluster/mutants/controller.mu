@@ -357,7 +357,7 @@ mutant RestoresGrant of Leases on GrantAfterReboot {
 
 /// The stop for a lost ticket waits for all other actions.
 mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
-  change `or mayRunWithoutTicket(replica.cluster.cib)` to ``
+  change `underWay() and mayRunWithoutTicket(replica.cluster.cib)` to `false`
   caught by stops
 }
 

@@ -1,7 +1,7 @@
 /// Faults in the agreement on the time, and in shutdown locks.
 
 use cluster/controller: Controller
-use cluster/models/time: BanExpires, BanExpiresUnderFaults, LockExpires, LockHolds, LockWithOlderMember, WrongClockJoins
+use cluster/models/time: BanExpires, BanExpiresUnderFaults, LockExpires, LockHolds, WrongClockJoins
 
 /// A new cluster evaluates its rules as of 1970 until the first reading arrives.
 mutant SchedulesBeforeReading of Controller on BanExpires {
@@ -43,10 +43,4 @@ mutant LockNeverExpires of Controller on LockExpires {
 mutant UnlocksSilently of Controller on LockExpires {
   change `abortTransition("a shutdown lock has ended")` to ``
   caught by runsUnlessLocked
-}
-
-/// Members of version 5 keep a lock that the member of version 4 does not know.
-mutant LocksInMixedRing of Controller on LockWithOlderMember {
-  change `when version >= timedProtocol else "a member of an earlier version would not keep the lock"` to ``
-  caught by understood
 }

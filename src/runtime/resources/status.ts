@@ -34,7 +34,7 @@ import { lockNotes } from './shutdown-locks.ts'
 import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { fullDiskNotes } from './storage.ts'
 import { unsupportedNotes } from './unsupported.ts'
-import { olderMemberNotes, upgradeNotes, versionNotes } from './versions.ts'
+import { upgradeNotes, versionNotes } from './versions.ts'
 import { watchdogNotes } from './watchdog/notes.ts'
 
 export type { FailedOperation, ResourceStatus } from './status-resources.ts'
@@ -128,7 +128,6 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     notes: [
       ...versions,
       ...(phase === 'Acting' ? upgradeNotes(replicator?.protocol) : []),
-      ...olderMemberNotes(node, state, replica.cluster),
       ...nodesBeingRebooted(reports).items.map(
         id =>
           `${nameOf(id)} has rejoined while it is being fenced. It counts as in standby until the fence device has answered`,

@@ -1,8 +1,10 @@
+import type { Cib } from '../../../../gen/policy/cib.ts'
 import { asRecorded, bringAllUp } from '../../../../gen/survival/faults.ts'
 import { multipleActive, type Scene } from '../../../../gen/survival/properties.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members } from '../../../../gen/survival/situation.ts'
-import { setOf } from '../../../core/value.ts'
+import { rec, setOf, type SortedSet } from '../../../core/value.ts'
+import { promotionsOf } from '../../../policy/nodes.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { PolicyInput } from '../../../policy/input.ts'
 import { type Counterexample, counterexampleOf, keepShortest } from './counterexamples.ts'
@@ -86,11 +88,16 @@ export function scopeOf(document: Document, input: PolicyInput): Scope {
   return {
     root: document.root,
     site: siteOf(document, input),
-    start: asRecorded(input.cib),
+    start: rec({ ...asRecorded(input.cib), permanentlyScored: permanentlyScoredIn(input.cib) }),
     failing,
     devices,
     tries: 'all',
   }
+}
+
+function permanentlyScoredIn({ nodes }: Cib): SortedSet<string> {
+  const names = nodes.items.flatMap(node => node.permanent.items.flatMap(block => block.values.keys))
+  return setOf(promotionsOf(new Map(names.map(name => [name, '']))).items.map(one => one.name))
 }
 
 /** Estimates the effort of a search, assuming three possible faults for each node and each running instance. */

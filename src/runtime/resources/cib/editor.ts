@@ -12,7 +12,6 @@ import { machineState } from '../machines.ts'
 import { agentMetadata } from '../metadata.ts'
 import { listedSatellites, ringMembersOf, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
-import { whyTooNew } from '../versions.ts'
 import { epochOf, exported, storable } from './export.ts'
 import { reloadsBetween } from './reloads.ts'
 
@@ -100,10 +99,7 @@ export function createEditor(
       { tree: result, previous: root, lenient: !whole, isListed: id => isListed(id) || before.cluster.hosts.has(id) },
     )
     if ('error' in made) return made
-    const obstacle =
-      whyNotRemoved(cluster(), made.cluster) ??
-      whyNotAdded(node, state(), made.cluster) ??
-      whyTooNew(node, state(), before.cluster, made.cluster)
+    const obstacle = whyNotRemoved(cluster(), made.cluster) ?? whyNotAdded(node, state(), made.cluster)
     if (obstacle !== undefined) return { error: obstacle }
     const missing = missingAgents(before.cluster, made.cluster, executor)
     if (checkAgents && missing.length > 0)
