@@ -1139,7 +1139,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:97)
+ * (spec/cluster/controller/results.mu:106)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
@@ -1156,7 +1156,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:113)
+ * (spec/cluster/controller/results.mu:122)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
@@ -1791,7 +1791,12 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
         state.own = x.wrote(35, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
-    if (x.asked(36, job.task === 'demote' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable')) {
+    if (x.asked(
+      36,
+      job.task === 'demote' &&
+        historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable' &&
+        !stopsLater(x, h, job),
+    )) {
       abortTransition(x, 'a demotion has replaced a reload')
     }
     // its result is not recorded, so another transition would only repeat it
@@ -1804,7 +1809,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
 
 /**
  * After a successful operation: protects the second half of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:51)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:60)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
   const { state } = x
@@ -1827,13 +1832,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean): void {
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:61)
+ * (spec/cluster/controller/results.mu:70)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(45, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(46, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:64:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:73:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
     47,
@@ -1843,8 +1848,8 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:66:46')),
-            'spec/cluster/controller/results.mu:66:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:75:46')),
+            'spec/cluster/controller/results.mu:75:5',
           ),
         }),
       }),
@@ -1867,17 +1872,17 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:85) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:94) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
     50,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:86:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:95:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:88:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:97:13')
   finish(
     x,
     setOf<number>(
@@ -2858,9 +2863,19 @@ function hostHistory({ state }: ControllerReading, host: number): Own {
   return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '254:58'))
 }
 
+/** spec/cluster/controller/results.mu:51 */
+function stopsLater({ state }: ControllerReading, host: number, job: Job): boolean {
+  return state.steps.values.some(
+    s => given(
+      s.deed,
+      it => it.kind === 'Runs' ? it.host === host && it.job.task === 'stop' && sameResource(it.job, job) : false,
+    )
+  )
+}
+
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:105)
+ * (spec/cluster/controller/results.mu:114)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -3070,23 +3085,23 @@ const sites: readonly Site[] = [
   /* 33 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
   /* 34 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 34, column: 14, text: 'from == self' },
   /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 34, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
-  /* 37 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 40, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 42, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 52, column: 8, text: 'job.task == "migrate_to"' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 52, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 53, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 55, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 57, column: 8, text: 'not aborted' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 57, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 62, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 63, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 71, column: 8, text: 'alive or over == {}' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 78, column: 8, text: 'node == self' },
-  /* 50 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 86, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 93, column: 8, text: 'node == self' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 93, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) and not stopsLater(h, job)' },
+  /* 37 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 42, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 61, column: 8, text: 'job.task == "migrate_to"' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 61, column: 35, text: 'unabortableSteps := unabortableSteps + arrivals(steps, job)', field: 'lasting' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 62, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 64, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 66, column: 8, text: 'not aborted' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 71, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 72, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 75, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 80, column: 8, text: 'alive or over == {}' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 87, column: 8, text: 'node == self' },
+  /* 50 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 95, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 102, column: 8, text: 'node == self' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 102, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
   /* 53 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
   /* 54 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
@@ -3281,10 +3296,10 @@ const sites: readonly Site[] = [
   /* 244 */ { kind: 'where', file, line: 243, column: 42, text: 'theirs == ring' },
   /* 245 */ { kind: 'assign', file, line: 245, column: 9, text: 'awaitingNodes := false', field: 'waits' },
   /* 246 */ { kind: 'assign', file, line: 246, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 98, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 100, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 114, column: 8, text: 'done and action != "on"' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 247 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 109, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 249 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 123, column: 8, text: 'done and action != "on"' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 123, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
   /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
   /* 252 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
   /* 253 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
@@ -3465,7 +3480,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '3c8069a8463b18c4d7555647f59cc6563f4ea979b6d4ae27237dbf100a903588',
+  hash: '70a6a6fa8086b4449b390fef7351add99fb5f5068bbcfba19c74e6918069fd3e',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

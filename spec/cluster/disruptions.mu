@@ -12,6 +12,7 @@
 /// - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
 ///   again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
 ///   result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
+/// - An operator refreshes an unmanaged resource whose parameters have changed only after restarting it by hand (see `cluster/cleanup`).
 /// - A state folder is not replaced by an older copy while the node's resources run. The copy may record parameters that have changed
 ///   since, and the resource is then restarted.
 /// - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.

@@ -34,7 +34,9 @@ part of Controller {
           if from == self { own := withOutdatedParameters(own, { job.name }) }
         }
         // The scheduler drops a reload in favour of a demotion, which leaves the old parameters in use.
-        if job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) {
+        if job.task == "demote"
+          and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)
+          and not stopsLater(h, job) {
           abortTransition("a demotion has replaced a reload")
         }
         when job.task != "notify" else "its result is not recorded, so another transition would only repeat it"
@@ -45,6 +47,13 @@ part of Controller {
       }
     }
   }
+
+  fn stopsLater(host: int, job: Job): bool =
+    exists _, s in steps:
+      match s.command {
+        RunOperation(h, other) => h == host and other.task == "stop" and sameResource(other, job)
+        _ => false
+      }
 
   /// After a successful operation: protects the second half of a migration from an abort, and removes a resource from `doubted` once
   /// its migrations or repeated probes are complete.

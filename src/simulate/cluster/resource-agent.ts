@@ -162,7 +162,11 @@ function trackDefinition(world: World, machine: Machine, resource: string, actio
   const { definitions, resources, name } = machine
   const started = definitions.get(resource) ?? definition
   if (action === 'start') definitions.set(resource, definition)
-  if (action === 'monitor' && started !== definition) definitions.delete(resource)
+  // The cluster may take the resource for running with the parameters of this probe from now on.
+  if (action === 'monitor' && started !== definition) {
+    definitions.delete(resource)
+    if (!isDoubted(machine, resource)) confirm(world, machine, resource)
+  }
   if (action !== 'stop' || !resources.has(resource) || started === definition) return
   const text = `${resource} on ${name} was started as in change ${started} and is stopped as in ${definition}`
   violate(world, 'stoppedAsStarted', text)
