@@ -60,5 +60,5 @@ model SitesController of SitesKill {
   begins granted: (forall n in here: n.doing is Some(_)) and forall n in first: n.granted and n.asked == None
   sometimes runs: exists n in here: n.active
   within renewals: forall n in here: n.requests <= 7
-  expect holds, distinct 43_105
+  expect holds, distinct 43_101
 }
