@@ -107,7 +107,7 @@ export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
   return given3
 }
 
-export type FencePeerHandlerPhase = 'Idle' | 'Pinging' | 'AwaitingFencing' | 'BanningMember' | 'BanningLostNode' | 'Done'
+export type FencePeerHandlerPhase = 'Idle' | 'Pinging' | 'Waiting' | 'BanningMember' | 'BanningLostNode' | 'Done'
 
 export interface FencePeerHandlerConfig {
   readonly impatient: boolean
@@ -227,7 +227,7 @@ function onAnswer(x: FencePeerHandlerWork, { id, done: done2 }: Answer): void {
       x.emit(WroteAlone$({ kind: 'WroteAlone' }))
     }
   } else if (x.asked(18, id < 0)) {
-    x.become(19, 'AwaitingFencing')
+    x.become(19, 'Waiting')
     if (x.asked(20, id === pingId)) {
       banLostNode(x)
     }
@@ -245,8 +245,7 @@ function ping(x: FencePeerHandlerWork): void {
 /** spec/cluster/models/drbd.mu:111 */
 function banLostNode(x: FencePeerHandlerWork): void {
   const { config, state } = x
-  // the handler waits
-  if (!x.asked(2, state.phase === 'AwaitingFencing' && (state.peerIsFenced || config.impatient))) return
+  if (!x.asked(2, state.phase === 'Waiting' && (state.peerIsFenced || config.impatient))) return // the handler waits
   x.become(3, 'BanningLostNode')
   ban(x)
 }
@@ -282,7 +281,7 @@ const settingsOfFencePeerHandler: Settings<FencePeerHandlerConfig> = {
 const sitesOfFencePeerHandler: readonly Site[] = [
   /* 0 */ { kind: 'when', file, line: 95, column: 10, text: 'phase == Idle and primary and not connected', reason: 'the handler is not called' },
   /* 1 */ { kind: 'assign', file, line: 96, column: 5, text: 'become Pinging', field: 'phase' },
-  /* 2 */ { kind: 'when', file, line: 112, column: 10, text: 'phase == AwaitingFencing and (peerIsFenced or config.impatient)', reason: 'the handler waits' },
+  /* 2 */ { kind: 'when', file, line: 112, column: 10, text: 'phase == Waiting and (peerIsFenced or config.impatient)', reason: 'the handler waits' },
   /* 3 */ { kind: 'assign', file, line: 113, column: 5, text: 'become BanningLostNode', field: 'phase' },
   /* 4 */ { kind: 'when', file, line: 117, column: 10, text: 'cluster is Some(given)', reason: 'the node has no CIB yet' },
   /* 5 */ { kind: 'assign', file, line: 74, column: 5, text: 'peerIsMember := size(members) == 2', field: 'peerIsMember' },
@@ -299,7 +298,7 @@ const sitesOfFencePeerHandler: readonly Site[] = [
   /* 16 */ { kind: 'assign', file, line: 104, column: 7, text: 'become Done', field: 'phase' },
   /* 17 */ { kind: 'if', file, line: 105, column: 10, text: 'primary' },
   /* 18 */ { kind: 'if', file, line: 106, column: 15, text: 'id < 0' },
-  /* 19 */ { kind: 'assign', file, line: 107, column: 7, text: 'become AwaitingFencing', field: 'phase' },
+  /* 19 */ { kind: 'assign', file, line: 107, column: 7, text: 'become Waiting', field: 'phase' },
   /* 20 */ { kind: 'if', file, line: 108, column: 10, text: 'id == pingId' },
 ]
 
@@ -325,9 +324,9 @@ export const FencePeerHandler: Machine<FencePeerHandlerConfig, FencePeerHandlerS
   kind: 'machine',
   name: 'FencePeerHandler',
   module: 'cluster/models/drbd',
-  hash: 'c09b279a27e22d7fc8d931d2879c22d2932f20cc4c88aefbee7ccaf050375150',
+  hash: 'bcb3e3cc9214108fdb042b70854676ccb419ee848a398a52d17c763fa9d03204',
   config: settingsOfFencePeerHandler.fields,
-  phases: ['Idle', 'Pinging', 'AwaitingFencing', 'BanningMember', 'BanningLostNode', 'Done'],
+  phases: ['Idle', 'Pinging', 'Waiting', 'BanningMember', 'BanningLostNode', 'Done'],
   state: rulesOfFencePeerHandler.state,
   timers: [],
   receives: [],

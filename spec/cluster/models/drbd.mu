@@ -61,7 +61,7 @@ machine FencePeerHandler {
   config {
     impatient: bool = false
   }
-  phases Idle, Pinging, AwaitingFencing, BanningMember, BanningLostNode, Done
+  phases Idle, Pinging, Waiting, BanningMember, BanningLostNode, Done
   state {
     primary: bool = false
     connected: bool = true
@@ -104,12 +104,12 @@ machine FencePeerHandler {
       become Done
       if primary { emit WroteAlone }
     } else if id < 0 {
-      become AwaitingFencing
+      become Waiting
       if id == pingId { banLostNode() }
     }
   }
   routine banLostNode() {
-    when phase == AwaitingFencing and (peerIsFenced or config.impatient) else "the handler waits"
+    when phase == Waiting and (peerIsFenced or config.impatient) else "the handler waits"
     become BanningLostNode
     ban()
   }
