@@ -14,6 +14,7 @@ import {
 } from '../runtime/satellites/satellites-file.ts'
 import { parentMachine, remoteStack, satelliteStack } from '../specs/stacks.ts'
 import { exitCodeOf, localNodeOf, logger, untilEnded } from './shared/daemon.ts'
+import { protectFromLoad } from './shared/real-time.ts'
 
 interface SatelliteOptions {
   /** A corosync.conf, or a satellites file. */
@@ -47,6 +48,7 @@ export async function run(options: SatelliteOptions): Promise<number> {
   const made = configureNode(await (options.resources ? remoteStack : satelliteStack)(), id, satelliteConfig)
   if ('refused' in made) return fail(made.refused.join('; '), misuse)
   const log = logger(id, `satellite ${id}`, options.json === true)
+  protectFromLoad({}, log)
   try {
     const live = await startSatellite({
       node: made.node,

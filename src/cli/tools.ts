@@ -6,11 +6,11 @@ import {
   byDpkg,
   byRenaming,
   installWrappers,
-  isWrapper,
   originalOf,
   removeWrappers,
   wrappedTools,
 } from '../runtime/pacemaker-tools/installation.ts'
+import { isWrapper } from '../runtime/resources/agents/tool-folder.ts'
 import { refuse } from './shared/refuse.ts'
 
 interface ToolsOptions {

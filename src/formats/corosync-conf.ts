@@ -9,10 +9,11 @@ import { type Context, options, type Spans } from './options.ts'
 import { type QuorumConf, readQuorum } from './quorum-options.ts'
 import { type Report, report as reportOn } from './report.ts'
 import { readSatellites, type SatellitesConf } from './satellite-options.ts'
+import { readSystem, type SystemConf } from './system-options.ts'
 import type { Reader } from './totem-crypto.ts'
 import { readTotem, type TotemConf } from './totem-options.ts'
 import { checkRoot, rejectUnknownKeys } from './unknown-names.ts'
-import { nodelistWords, resourcesWords, rootWords, systemWords, uidgidWords, watchedWords } from './vocabulary.ts'
+import { nodelistWords, resourcesWords, rootWords, uidgidWords, watchedWords } from './vocabulary.ts'
 
 export type { NodeConf } from './nodelist-options.ts'
 export type { DeviceConf, QuorumConf } from './quorum-options.ts'
@@ -31,6 +32,7 @@ export interface CorosyncConf {
   readonly satellites?: SatellitesConf
   readonly quorum: QuorumConf
   readonly logging: LoggingConf
+  readonly system: SystemConf
   /**
    * The span of each value in the file, by path: `totem.token`, `quorum.two_node`, `nodelist.node.0.nodeid`. The path `quorum` gives
    * the name of that section, even if it is misspelt.
@@ -95,6 +97,7 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
     ...(satellites && { satellites }),
     quorum,
     logging: readLogging(named('logging'), lenient),
+    system: readSystem(named('system'), lenient),
     spans,
   }
 }
@@ -105,7 +108,6 @@ function isMisspeltQuorum({ name }: ConfSection): boolean {
 
 /** Checks the sections that Muster does not use, because corosync may reject them. */
 function checkUnusedSections(named: (name: string) => ConfSection[], context: Context): void {
-  options('system', named('system'), systemWords, context)
   rejectUnknownKeys('uidgid', named('uidgid'), uidgidWords, context.report)
   const resources = named('resources')
   options('resources', resources, resourcesWords, context)

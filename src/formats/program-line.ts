@@ -35,8 +35,10 @@ const bare = new RegExp(
 )
 const functionName = /^(?:[a-z]+_\w+|Log[A-Z]\w+|stage\d|main):\s+/
 
-/** Muster writes its own time and node id, which syslog and the journal keep behind their prefix. */
+/** Muster writes its own time and node id, which syslog keeps behind its prefix. */
 const ofMuster = /^\d{4}-\d\d-\d\dT[\d:.]{12}Z (?<host>(?:node|satellite) \d+): /
+/** The journal gets no time from Muster, except from release 0.1.0. */
+const ofMusterUnit = /^(?:\d{4}-\d\d-\d\dT[\d:.]{12}Z )?(?:node|satellite) \d+: /
 
 /** Returns `undefined` if the line has none of the known prefixes. */
 export function programLine(line: string): ProgramLine | undefined {
@@ -52,7 +54,7 @@ export function programLine(line: string): ProgramLine | undefined {
     return {
       program: program.slice(program.lastIndexOf('/') + 1),
       ...(host !== undefined && { host }),
-      said: said.replace(program === 'muster' ? ofMuster : functionName, '').trim(),
+      said: said.replace(program === 'muster' ? ofMusterUnit : functionName, '').trim(),
     }
   }
   const found = bare.exec(line)

@@ -16,6 +16,7 @@ import { startMember } from '../../runtime/tickets/member.ts'
 import { generatedMachines } from '../../specs/load.ts'
 import { exitCodeOf, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
 import { loadBooth } from '../shared/load-booth.ts'
+import { protectFromLoad } from '../shared/real-time.ts'
 import { handlerRunner } from './booth-handler.ts'
 import { boothServices } from './booth-services.ts'
 import type { NodeOptions } from './options.ts'
@@ -51,8 +52,9 @@ export async function run(options: NodeOptions): Promise<number> {
     nodes.set(ticket.name, made.node)
   }
   const log = logger(self, own.ip, options.json === true)
+  protectFromLoad({}, log)
   if (role === 'site' && command === undefined)
-    log('cib', 'crm_ticket is not in PATH and --cib is not given: tickets are written to no CIB')
+    log('cib', 'crm_ticket is not in PATH and --cib is not given: tickets are written to no CIB', 'warning')
   const folder = options.state ?? path.join('.muster', `booth-${own.ip}`)
   try {
     const key = conf.authfile === undefined ? undefined : keyIn(conf.authfile)

@@ -26,6 +26,7 @@ import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
 import { exitCodeOf, type Log, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
+import { protectFromLoad } from '../shared/real-time.ts'
 import { withDefaults } from './installed.ts'
 import type { NodeOptions } from './options.ts'
 import { listedMembers, loaded, type Running, reloadableConfiguration } from './reread.ts'
@@ -109,7 +110,9 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
     log(
       'plain',
       `traffic is not encrypted or authenticated: anyone who can reach ${remoteAddress} can forge members, tokens and votes`,
+      'warning',
     )
+  protectFromLoad(conf.system, log)
   try {
     const { authkey } = options
     const { knet, keyfiles } = await wireOf(conf, authkey, log)
@@ -231,7 +234,7 @@ function logStalls(token: number, log: Log): void {
   let last = performance.now()
   setInterval(() => {
     const now = performance.now()
-    if (now - last - interval > token / 2) log('stalled', stalledText(now - last))
+    if (now - last - interval > token / 2) log('stalled', stalledText(now - last), 'warning')
     last = now
   }, interval).unref()
 }

@@ -57,7 +57,7 @@ async function reread(running: Running, current: LoadedConf<Nodes>, given: strin
     return { refused: diagnostics.flatMap(one => (one.severity === 'error' ? diagnosticLine(one) : [])).join('; ') }
   const linkError = newLinkError(current.source, conf, diagnostics)
   if (linkError) return { refused: diagnosticLine({ ...linkError, severity: 'error' }) }
-  if (given === undefined) for (const one of diagnostics) log('reload', diagnosticLine(one))
+  if (given === undefined) for (const one of diagnostics) log('reload', diagnosticLine(one), 'warning')
   const overKnet = first.wire.knet !== undefined && usableKnet(conf) !== undefined
   const wire = overKnet ? await reloadedWire(running, current, conf) : current.wire
   const read = loaded({ conf, text }, await addressesOf(current, conf, overKnet ? wire : undefined), wire)

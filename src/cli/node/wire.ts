@@ -17,7 +17,7 @@ export async function wireOf(
   const written = encrypted && !authkey ? knet?.key : undefined
   const key = written !== undefined && Buffer.byteLength(written) + 1 >= MIN_KEY ? written : undefined
   if (key !== written)
-    log('key', `${conf.file}: totem.key is shorter than ${MIN_KEY} bytes; ${keyfile} is read instead`)
+    log('key', `${conf.file}: totem.key is shorter than ${MIN_KEY} bytes; ${keyfile} is read instead`, 'warning')
   // A corosync.conf that contains the key must pass the permission checks of a key file.
   if (key !== undefined) readKeyFile(conf.file)
   // If `key` is set, the key file is needed only for udpu peers.

@@ -99,7 +99,7 @@ async function real(model: Model, id: number, appModule: AppModule, options: Opt
   // The node continues if standard input ends or fails, since a service has no input.
   if (!inBackground()) forwardStdin(node, accepted, log).catch(() => {})
   const halted = (why: unknown) => {
-    log('halted', `halted: ${messageWithLocation(why)}`)
+    log('halted', `halted: ${messageWithLocation(why)}`, 'error')
     return 'halted' as const
   }
   const code = await untilEnded({ stop, ended: node.ended.then(() => 'stopped' as const, halted) }, log)

@@ -1,8 +1,10 @@
 import { execFile } from 'node:child_process'
+import { fstatSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
 import type { NodeId } from '../../core/machine.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
 import { Untrusted } from '../../os/trust.ts'
+import type { Log, Severity } from '../../runtime/host/log.ts'
 
 const socket = process.env.NOTIFY_SOCKET
 // A resource or handler that inherited it would report its own state as the daemon's.
@@ -26,17 +28,30 @@ interface Daemon {
   readonly ended: Promise<keyof typeof exitCodes>
 }
 
-export type Log = (event: string, text: string) => void
+export type { Log }
 
-/** Logs to stderr, as text prefixed with `name` or as one JSON object per line. */
+/** sd-daemon(3). */
+const levels: Readonly<Record<Severity, string>> = { error: '<3>', warning: '<4>', info: '<6>' }
+
+/** Logs to stderr, as text prefixed with `name` or as one JSON object per line. The journal gets each line's severity, and adds the time. */
 export function logger(self: NodeId, name: string, json: boolean): Log {
   // A line that cannot be written, as on a full disk, is lost. Without a listener, the error would end the process.
   if (process.stderr.listenerCount('error') === 0) process.stderr.on('error', () => undefined)
-  return (event, text) => {
+  const toJournal = isJournal()
+  return (event, text, severity = 'info') => {
     const time = new Date().toISOString()
-    const line = json ? JSON.stringify({ time, node: self, event, text }) : `${time} ${name}: ${onOneLine(text)}`
-    process.stderr.write(`${line}\n`)
+    const line = json
+      ? JSON.stringify({ time, node: self, event, text, severity })
+      : `${toJournal ? '' : `${time} `}${name}: ${onOneLine(text)}`
+    process.stderr.write(`${toJournal ? levels[severity] : ''}${line}\n`)
   }
+}
+
+/** systemd.exec(5), `$JOURNAL_STREAM`. The variable may be inherited, with stderr redirected. */
+function isJournal(): boolean {
+  if (process.env.JOURNAL_STREAM === undefined) return false
+  const { dev, ino } = fstatSync(2, { bigint: true })
+  return process.env.JOURNAL_STREAM === `${dev}:${ino}`
 }
 
 /** Names and reasons come from clients and agents, and must not forge log lines or steer a terminal. */
@@ -48,7 +63,7 @@ function onOneLine(text: string): string {
 export async function untilEnded({ stop, ended }: Daemon, log: Log): Promise<number> {
   process.on('SIGTERM', stop)
   process.on('SIGINT', stop)
-  notifyReady(text => log('systemd', text))
+  notifyReady(text => log('systemd', text, 'warning'))
   const how = await ended
   process.off('SIGTERM', stop)
   process.off('SIGINT', stop)

@@ -16,17 +16,15 @@ export type ToolsOf = (provider: string, type: string) => readonly string[]
 const named = (all: string): ReadonlySet<string> => new Set(all.split(/\s+/))
 const classes = named('ocf systemd lsb service stonith')
 /** Providers whose agents are known by name. */
-const providers = named('heartbeat pacemaker linbit suse rabbitmq')
+const providers = named('heartbeat pacemaker')
 
 /** Agents that need more than the tools which Muster gives them. */
 const unserved: readonly (readonly [agents: ReadonlySet<string>, why: string])[] = [
-  [named('controld o2cb clvm'), 'needs the corosync daemon'],
+  [named('o2cb clvm'), 'needs a daemon that is not tested with Muster: use controld and lvmlockd'],
   [named('pingd'), 'needs the pingd daemon: use ocf:pacemaker:ping'],
   [named('ClusterMon'), 'needs crm_mon as a daemon, which Muster does not provide'],
   [named('azure-events azure-events-az'), 'needs crm_simulate, which Muster does not provide'],
   [named('booth-site'), 'needs crm_ticket, which Muster does not provide'],
-  [named('storage-mon rabbitmq-server-ha'), "looks for Pacemaker's tools in /usr/sbin, and would not find Muster's"],
-  [named('SAPHana SAPHanaController SAPHanaTopology'), "has database hooks that would not find Muster's tools"],
 ]
 
 export function agentLimitations(primitive: Primitive, toolsOf: ToolsOf): readonly Limitation[] {
@@ -47,14 +45,13 @@ function ofOcf({ element, promotable, scored }: Primitive, toolsOf: ToolsOf): re
   const known = providers.has(provider) ? type : ''
   const why = unserved.find(([agents]) => agents.has(known))?.[1]
   if (why !== undefined) return [unsafe(element, `${agent} ${why}`, id)]
-  if (known === 'drbd' && promotable)
-    return [unsafe(element, `${agent} has a fence-peer handler that would not find Muster's tools`, id)]
   const tools = toolsOf(provider, type)
   if (tools.length === 0) return []
   const neverPromoted = promotable && !scored && tools.some(tool => /crm_(master|attribute)$/.test(tool))
-  return [
-    (neverPromoted ? unsafe : differs)(element, `${agent} calls ${tools.join(', ')}, which Muster does not provide`),
-  ]
+  const lack = tools.every(tool => tool.startsWith('/'))
+    ? "which is not Muster's on this machine: run muster tools --install on every node"
+    : 'which Muster does not provide'
+  return [(neverPromoted ? unsafe : differs)(element, `${agent} calls ${tools.join(', ')}, ${lack}`)]
 }
 
 function ofDevice({ element, parameters }: Primitive): readonly Limitation[] {
@@ -63,11 +60,10 @@ function ofDevice({ element, parameters }: Primitive): readonly Limitation[] {
     const instead = 'stonith-watchdog-timeout applies to every node that runs with --watchdog'
     return [unsafe(element, `${id}: fence_watchdog is not supported; ${instead}`, id)]
   }
-  if (!type.startsWith('fence_'))
-    return [unsafe(element, `${id}: the Linux-HA plugin ${type} is not supported, only fence_* agents`, id)]
-  // The agent reports success once its message is on the disk, whether or not a daemon is there to read it.
-  const sbd = `${id}: fence_sbd is safe only while sbd runs on every node, and Muster neither starts nor checks it`
-  if (type === 'fence_sbd') return [unsafe(element, sbd, id)]
+  if (!type.startsWith('fence_') && type !== 'external/sbd')
+    return [
+      unsafe(element, `${id}: the Linux-HA plugin ${type} is not supported, only fence_* agents and external/sbd`, id),
+    ]
   return parameters
     .filter(({ name, value }) => name === 'pcmk_action_limit' && value !== '1')
     .map(({ at }) => differs(at, `pcmk_action_limit is ignored: ${id} fences one node at a time`))

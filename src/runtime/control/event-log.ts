@@ -4,6 +4,7 @@ import type { Listener } from '../groups/listeners.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
 import { describeViewEvent, type ViewEvent } from '../groups/view-names.ts'
 import { type ViewStatus, viewStatus } from '../groups/view-status.ts'
+import type { Severity } from '../host/log.ts'
 import { ringName } from '../ring/ring-name.ts'
 import type { LinkStatus } from '../ring/udp.ts'
 
@@ -45,6 +46,7 @@ interface LogEntry {
   /** The kind of the signal that caused the entry. */
   readonly event: string
   readonly text: string
+  readonly severity: Severity
 }
 
 interface Regular {
@@ -59,11 +61,18 @@ interface QuorumChanged {
   readonly expected: number
 }
 
+const faults =
+  /^(?:not quorate|gathering: (?:token lost|consensus timeout|failed)|satellite \d+ (?:has lost|is absent|is not))/
+
 /**
  * Logs one line for each notable signal. Known signals have their own wording, internal ones are skipped, and any other is logged by
- * its name.
+ * its name. `awaited` names the nodes that `wait_for_all` waits for.
  */
-export function createEventLogger(node: Node, log: (entry: LogEntry) => void): EventLogger {
+export function createEventLogger(
+  node: Node,
+  log: (entry: LogEntry) => void,
+  awaited: (members: readonly NodeId[]) => readonly string[] = () => [],
+): EventLogger {
   let regular: Regular | undefined
   let quorum: QuorumChanged | undefined
   const internal = new Set([
@@ -103,7 +112,10 @@ export function createEventLogger(node: Node, log: (entry: LogEntry) => void): E
       quorum = now
       const votes = `${now.total} of ${now.expected} votes, quorum ${now.quorum}`
       if (before && before.quorate === now.quorate && before.total === now.total) return undefined
-      return `${now.quorate ? 'quorate' : 'not quorate'}: ${votes}`
+      if (now.quorate) return `quorate: ${votes}`
+      // With too few votes, the count itself is the reason.
+      const absent = now.total >= now.quorum ? awaited([...now.members]) : []
+      return `not quorate: ${votes}${absent.length > 0 ? `; wait_for_all waits for ${absent.join(', ')}` : ''}`
     },
     Published: fields => describeViewEvent((fields as { readonly event: ViewEvent }).event),
     Adopted: fields => {
@@ -128,7 +140,7 @@ export function createEventLogger(node: Node, log: (entry: LogEntry) => void): E
       if (!format && internal.has(kind)) return undefined
       return signal => {
         const text = format ? format(signal) : camelCaseToWords(kind)
-        if (text !== undefined) log({ event: kind, text })
+        if (text !== undefined) log({ event: kind, text, severity: faults.test(text) ? 'warning' : 'info' })
       }
     },
     status: state => {

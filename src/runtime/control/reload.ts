@@ -3,6 +3,7 @@ import { rec, same } from '../../core/value.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { QuorumAnswer } from '../groups/quorum.ts'
 import type { Host } from '../host/host.ts'
+import type { Log } from '../host/log.ts'
 import { readAuthkeys } from '../ring/authkey.ts'
 import type { KnetSettings } from '../ring/knet/settings.ts'
 import type { Transport } from '../ring/udp.ts'
@@ -64,7 +65,7 @@ interface ReloadParts<Nodes> {
   readonly transport: Pick<Transport, 'rekey' | 'knet'>
   readonly configure: Host['configure']
   readonly command: (signal: Named) => QuorumAnswer
-  readonly log: (event: string, text: string) => void
+  readonly log: Log
 }
 
 /** A reload reads all files and binds new links before it changes anything. votequorum is always notified, and can veto it. */
@@ -123,7 +124,11 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
     for (const one of watchers) one.began()
     const why = await change()
     const what = current.wire.keyfiles ? 'configuration and keys were' : 'the configuration was'
-    log('reload', why === undefined ? `${what} reloaded` : `reload rejected: ${why}`)
+    log(
+      'reload',
+      why === undefined ? `${what} reloaded` : `reload rejected: ${why}`,
+      why === undefined ? 'info' : 'error',
+    )
     for (const one of watchers) one.ended(why === undefined ? current.source : undefined)
     return why
   }

@@ -27,9 +27,13 @@ export function cfgService({ daemon, sendSignal, activateKey, runsResources }: C
   }
 
   function kill({ from, reason }: KillOrdered): void {
-    log('killed', `killed by node ${from}: ${JSON.stringify(reason)}`)
+    log('killed', `killed by node ${from}: ${JSON.stringify(reason)}`, 'error')
     if (runsResources)
-      log('killed', 'resources are not stopped: they run until this node is fenced, or is started and probes them')
+      log(
+        'killed',
+        'resources are not stopped: they run until this node is fenced, or is started and probes them',
+        'error',
+      )
     soon(daemon.kill)
   }
 

@@ -5,6 +5,7 @@ import { type Control, controlPath } from '../control/control.ts'
 import { signalDispatcher } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
 import { createHost, type Host } from '../host/host.ts'
+import type { Log } from '../host/log.ts'
 import type { Ports } from '../host/ports.ts'
 import { type DiskSpace, openStore, type Store, type StoreOptions } from '../host/store.ts'
 import { openRotating } from '../host/trace-rotation.ts'
@@ -17,7 +18,7 @@ const diskCheckMs = 2000
 const smallReserveBytes = 16 * 2 ** 10
 export const largeReserveBytes = 128 * 2 ** 10
 
-export type Log = (event: string, text: string) => void
+export type { Log }
 /** 'halted' after a run-time error of a spec, or when the disk failed; 'killed' by a member of the ring. */
 export type Exit = 'stopped' | 'halted' | 'killed'
 
@@ -129,7 +130,7 @@ export async function startDaemon(
 
   function host(node: Node, given: HostOptions): ServedHost {
     const made = openHost(node, { ...options, ...given, system }, serve, why => {
-      log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${why.message}`)
+      log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${why.message}`, 'error')
       void finish('halted')
     })
     hosts.push(made)
@@ -198,7 +199,7 @@ function openHost(
       ? undefined
       : openRotating(options.trace, options.traceSecrets ? 'clear' : 'hidden', options.traceLimit, {
           now: clock.now,
-          log: text => options.log('trace', text),
+          log: text => options.log('trace', text, 'warning'),
         })
   if (trace) serve([{ close: trace.close }])
   const store = openStore(options.folder, node.stack, node.self, { reserveBytes: smallReserveBytes, ...options, files })
@@ -244,6 +245,7 @@ function diskMonitor(
       disk.isFull()
         ? `the disk of ${folder} is full: this node keeps running, and saves its state in its reserve. Free some space`
         : `the disk of ${folder} is no longer full`,
+      disk.isFull() ? 'error' : 'info',
     )
   disk.watch(report)
   if (disk.isFull()) report()

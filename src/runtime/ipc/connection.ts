@@ -1,5 +1,6 @@
 import type { Clock } from '../host/clock.ts'
 import { countRequest } from '../host/heap.ts'
+import type { Log } from '../host/log.ts'
 import type { Library } from './library.ts'
 import { MalformedRequest, message, Request } from './wire.ts'
 
@@ -34,7 +35,7 @@ const maxOutstanding = 16
 const maxRetryMs = 64
 
 /** Connects channels to libraries: dispatches requests, queues events, and limits the memory that a client can take. */
-export function createConnections(clock: Clock, log: (event: string, text: string) => void): Connections {
+export function createConnections(clock: Clock, log: Log): Connections {
   const queues = new Set<{ bytes: number; readonly drop: (reason: string) => void }>()
   let [lastClient, queuedBytes, dropped] = [0, 0, 0]
 
@@ -67,7 +68,7 @@ export function createConnections(clock: Clock, log: (event: string, text: strin
       if (!open) return
       end()
       dropped++
-      log('ipc', `disconnected ${library.name} client with pid ${channel.pid}: ${reason}`)
+      log('ipc', `disconnected ${library.name} client with pid ${channel.pid}: ${reason}`, 'warning')
       channel.disconnect()
     }
 

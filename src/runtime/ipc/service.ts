@@ -28,7 +28,7 @@ export async function serveCorosyncIpc(context: IpcContext): Promise<void> {
   const libraries = [cmap, cfgLibrary(context, cmap.store), cpgLibrary(context), quorumLibrary()]
   if (ring) libraries.push(votequorumLibrary(host, ring.quorum))
 
-  const warn = rateLimitedWarn(text => daemon.log('ipc', text), daemon.system.clock)
+  const warn = rateLimitedWarn(text => daemon.log('ipc', text, 'warning'), daemon.system.clock)
 
   function admit(uid: number, gid: number): number {
     const allowed = uid === 0 || gid === 0 || cmap.allows(uid, gid)

@@ -68,7 +68,7 @@ export async function startLive(given: LiveOptions): Promise<Live> {
     host = daemon.host(node, {
       ...sendPorts(transport, parent),
       ...(responseToDamage(options.members !== undefined) === 'RejoinWithoutState' && {
-        onDamage: text => log('state', text),
+        onDamage: text => log('state', text, 'error'),
       }),
       ...(options.members && {
         adapt: withCurrentCib,

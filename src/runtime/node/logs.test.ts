@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { selfReset } from '../../../gen/cluster/fencer.ts'
 import { emptyHistory, type Job, withAgentResult } from '../../../gen/cluster/outcomes.ts'
 import { asOnline } from '../../../gen/cluster/peers.ts'
 import type { Cib, NodeEntry } from '../../../gen/policy/cib.ts'
@@ -67,14 +68,15 @@ test('muster conform reads the lines on operations, members and fencing as what 
       { kind: 'Regular', members: setOf([]) },
     ),
     ...linesOf(
-      log => fencing({ ...around, log }),
+      log => fencing({ ...around, log }, () => setOf([])),
       { kind: 'FencingWanted', request: { name: 'beta', delay: 15_000, barred: setOf([]) } },
       { kind: 'Announced', from: 1, word: { kind: 'AwaitsReset', node: 2, time: 20_000 } },
       { kind: 'Obey', from: 1, order: { kind: 'Fence', node: 2, action: 'off' } },
       { kind: 'Obey', from: 1, order: { kind: 'ConfirmFenced', node: 2 } },
       { kind: 'FencingFailed', node: 2, action: 'reboot', fencers: List.of(1), retry: 10_000 },
-      { kind: 'FencingOver', node: 2, action: 'reboot', done: true },
-      { kind: 'FencingOver', node: 2, action: 'on', done: true },
+      { kind: 'FencingOver', node: 2, action: 'reboot', done: true, succeeded: setOf([]) },
+      { kind: 'FencingOver', node: 2, action: 'reboot', done: true, succeeded: setOf([selfReset]) },
+      { kind: 'FencingOver', node: 2, action: 'on', done: true, succeeded: setOf([]) },
     ),
   ]
   const kindOf = (text?: string) => {
@@ -83,6 +85,6 @@ test('muster conform reads the lines on operations, members and fencing as what 
   }
   expect(lines.map(kindOf)).toEqual([
     ...['operation-done', 'operation-failed', 'operation-failed', 'node-id', 'node-lost'],
-    ...['fence-delayed', 'fence-awaited', 'fence-requested', 'fenced', 'fence-failed', 'fenced', 'unfenced'],
+    ...['fence-delayed', 'fence-awaited', 'fence-requested', 'fenced', 'fence-failed', 'fenced', 'fenced', 'unfenced'],
   ])
 })

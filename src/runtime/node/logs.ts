@@ -11,11 +11,12 @@ export function decisionLog(log: Log): Listener {
     try {
       const lines = decisionLines(signal)
       // The rest of an interrupted transition is planned again, and is not logged twice.
-      for (const line of lines) if (!before.has(line)) log('decision', line)
+      for (const line of lines)
+        if (!before.has(line)) log('decision', line, line.startsWith('decided to fence') ? 'warning' : 'info')
       before = new Set(lines)
     } catch (error) {
       // An exception would halt the node, and get it fenced.
-      log('decision', `cannot describe the transition: ${(error as Error).message}`)
+      log('decision', `cannot describe the transition: ${(error as Error).message}`, 'warning')
     }
   }
   return { handlerFor: kind => (kind === 'Planned' ? signal => planned(signal as Planned) : undefined) }

@@ -13,7 +13,7 @@ import type { Service } from '../daemon/service.ts'
 import { shutdownRequests } from '../daemon/shutdown-requests.ts'
 import { createGroups } from '../groups/groups.ts'
 import { createQuorum } from '../groups/quorum.ts'
-import { quorumStatus, type ShownRing } from '../groups/quorum-info.ts'
+import { quorumInfo, quorumStatus, type ShownRing } from '../groups/quorum-info.ts'
 import { createViews } from '../groups/views.ts'
 import type { RingContext } from '../ipc/library.ts'
 import { withTools } from '../pacemaker-tools/service.ts'
@@ -149,8 +149,12 @@ export const metrics: NodeService = ({ node, daemon, transport, peers, votes }) 
   return [{ ...tally, metrics }]
 }
 
-export const ringStatus: NodeService = ({ node, daemon, host }) => {
-  const { handlerFor, status } = createEventLogger(node, ({ event, text }) => daemon.log(event, text))
+export const ringStatus: NodeService = ({ node, daemon, host, peers }) => {
+  const awaited = (members: readonly NodeId[]): string[] =>
+    quorumInfo(node, host.state())?.flags.has('WaitingForAll')
+      ? [...peers.addresses().keys()].filter(id => !members.includes(id)).map(peers.nameOf)
+      : []
+  const { handlerFor, status } = createEventLogger(node, one => daemon.log(one.event, one.text, one.severity), awaited)
   return [{ handlerFor, status: () => status(host.state()) }]
 }
 

@@ -8,7 +8,7 @@ import type { Output } from './tool.ts'
 // An `import` of node:fs would also load everything that the module exports lazily.
 const { readFileSync } = process.getBuiltinModule('node:fs')
 
-/** `absent`: no node listens at the socket. */
+/** `absent`: no node that runs resources listens at the socket. */
 export type Answer = Output & { readonly absent?: boolean }
 type Request = { readonly tool: ToolName; readonly [field: string]: unknown }
 
@@ -65,10 +65,11 @@ async function askWithInput(socket: string, request: Request): Promise<Answer> {
 
 /** A node with too many clients closes new connections before it reads their requests, so these requests can be retried. */
 async function ask(socket: string, request: Request): Promise<Answer> {
-  for (let attempt = 0; attempt < attempts; attempt++) {
+  for (let attempt = 0; attempt < attempts; ) {
     const answer = await askOnce(socket, request)
-    if (answer) return answer
-    await new Promise(resolve => setTimeout(resolve, 200))
+    if (answer && answer.again === undefined) return answer
+    attempt = answer ? 0 : attempt + 1
+    await new Promise(resolve => setTimeout(resolve, answer?.again ?? 200))
   }
   return failure(request.tool, exit.notConnected, 'not connected: the node has too many clients')
 }
@@ -112,7 +113,9 @@ function askOnce(file: string, request: Request, role: 'call' | 'probe' = 'call'
       text += more
       if (!more.endsWith('\n')) return
       const answer = JSON.parse(text) as Output | { readonly error: string }
-      end('error' in answer ? failure(tool, exit.notConnected, `not connected: ${answer.error}`) : answer)
+      if (!('error' in answer)) return end(answer)
+      const absent = answer.error.startsWith('this node runs no resources')
+      end({ ...failure(tool, exit.notConnected, `not connected: ${answer.error}`), absent })
     })
     socket.on('error', ({ code = '', message }: NodeJS.ErrnoException) => {
       if (['EAGAIN', 'EPIPE', 'ECONNRESET'].includes(code)) return

@@ -18,6 +18,7 @@ async function cibadmin(args: readonly string[], input?: string) {
   const transient: TransientChange[] = []
   const cluster: Partial<LiveCluster> = {
     setTransient: async change => void transient.push(change),
+    within: (_, work) => work,
     edit: async ({ change }) => {
       root = change(root) as Element
       return { code: 0, stdout: '', stderr: '' }

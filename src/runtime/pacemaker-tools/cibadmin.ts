@@ -3,7 +3,7 @@ import type { Element } from '../../formats/cib/xml.ts'
 import { epochOfPatch, parsed, patched, patchSummary } from '../resources/cib/changes.ts'
 import { created, deleted, modified, replaced, type Selection, standbyChanges, upgraded } from './cib-operations.ts'
 import { exit, ToolError } from './exit.ts'
-import { defineTool, type LiveCluster, lastOf, type Output, type Target, type Tool } from './tool.ts'
+import { defineTool, type LiveCluster, lastOf, type Output, type Target, type Tool, timeoutOf } from './tool.ts'
 import { select } from './xpath.ts'
 
 const options = {
@@ -20,6 +20,7 @@ const options = {
   text: '-X --xml-text=',
   file: '-x --xml-file=',
   pipe: '-p --xml-pipe',
+  timeout: '-t --timeout=',
   // Every node has the CIB, every call is synchronous, and none of these commands asks for confirmation.
   implied: '-l --local -s --sync-call -f --force',
 }
@@ -31,8 +32,10 @@ export const cibadmin: Tool = defineTool(options, async (call, target) => {
   const command = lastOf(call, 'query', 'patch', 'replace', 'create', 'modify', 'delete', 'upgrade', 'bump')
   if (command === undefined) throw new ToolError(exit.usage, 'expected one of -Q, -P, -R, -C, -M, -D, -u and -B')
   const selection = { scope: pathOf(flags.scope), xpath: flags.xpath }
+  const timeout = timeoutOf(flags.timeout)
   if (command === 'query') return query(selection, target)
-  const cluster = target.cluster()
+  const live = target.cluster()
+  const cluster: LiveCluster = { ...live, edit: request => live.within(timeout, live.edit(request)) }
   if (command === 'upgrade') return cluster.edit({ summary: 'upgrade the schema', change: upgraded })
   // A copy counts as a change, and so gets the next epoch.
   if (command === 'bump') return cluster.edit({ summary: 'bump the epoch', change: root => ({ ...root }) })

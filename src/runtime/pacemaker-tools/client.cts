@@ -37,8 +37,8 @@ function fastPath(): void {
   }, silenceMs).unref()
   socket.on('close', () => {
     clearInterval(timer)
-    const { code, stdout, stderr, reads } = (text.endsWith('\n') ? JSON.parse(text) : {}) as Partial<Output>
-    if (code === undefined || reads !== undefined) return void generalPath()
+    const { code, stdout, stderr, reads, again } = (text.endsWith('\n') ? JSON.parse(text) : {}) as Partial<Output>
+    if (code === undefined || reads !== undefined || again !== undefined) return void generalPath()
     process.exitCode = code
     if (stdout) process.stdout.on('error', () => process.exit(1)).write(stdout)
     if (stderr) process.stderr.write(stderr)

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, lstatSync, readFileSync, realpathSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, readFileSync, realpathSync, renameSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { toolNames } from '../protocol/tool-requests.ts'
-import { commandOf, quoted, writeScript } from '../resources/agents/tool-folder.ts'
+import { commandOf, isWrapper, quoted, wrapperMark, writeScript } from '../resources/agents/tool-folder.ts'
 import { fileTools } from './queries.ts'
 
 export const wrappedTools: readonly string[] = [...toolNames, ...fileTools].sort()
@@ -13,16 +13,9 @@ interface Diverter {
   readonly remove: (file: string) => void
 }
 
-const mark = '# Written by muster tools --install. muster tools --remove restores the original.'
-
 /** The suffix is that of dpkg-divert. */
 export function originalOf(file: string): string {
   return `${file}.distrib`
-}
-
-export function isWrapper(file: string): boolean {
-  const found = lstatSync(file, { throwIfNoEntry: false })
-  return found?.isFile() === true && found.size < 65_536 && readFileSync(file, 'latin1').includes(`\n${mark}\n`)
 }
 
 /**
@@ -43,7 +36,7 @@ export function installWrappers(folder: string, socket: string, diverter: Divert
     const original = quoted(originalOf(file))
     if (!isWrapper(file)) diverter.add(file)
     const code = [
-      mark,
+      wrapperMark,
       `[ -z "$CIB_file$CIB_shadow" ] || [ ! -x ${original} ] || exec ${original} "$@"`,
       `exec ${commandOf('wrapper.js', socket, originalOf(file), tool)} "$@"`,
     ]

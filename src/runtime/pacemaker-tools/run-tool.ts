@@ -8,6 +8,7 @@ import { crmMon } from './crm-mon.ts'
 import { crmNode } from './crm-node.ts'
 import { crmResource } from './crm-resource.ts'
 import { crmadmin } from './crmadmin.ts'
+import { dlmStonith } from './dlm-stonith.ts'
 import { exit, ToolError } from './exit.ts'
 import { stonithAdmin } from './stonith-admin.ts'
 import type { Invocation, Output, Target, Tool } from './tool.ts'
@@ -21,6 +22,7 @@ const tools: Readonly<Record<ToolName, Tool>> = {
   crm_node: crmNode,
   crm_resource: crmResource,
   crmadmin,
+  dlm_stonith: dlmStonith,
   stonith_admin: stonithAdmin,
 }
 

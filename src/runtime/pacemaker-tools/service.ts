@@ -5,15 +5,16 @@ import type { Element } from '../../formats/cib/xml.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Handlers } from '../daemon/service.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
+import { awaitWithTimeout } from '../host/clock.ts'
 import { readRequest } from '../protocol/request.ts'
 import { attributesOf } from '../resources/attributes.ts'
 import { byHand } from '../resources/by-hand.ts'
-import type { Editor, EditRequest, Refused } from '../resources/cib/editor.ts'
+import type { EditRequest, Refused } from '../resources/cib/editor.ts'
 import { entryIn, nameIn } from '../resources/cluster.ts'
 import { type ResourceContext, seconds } from '../resources/context.ts'
 import { fenceHistoryOf } from '../resources/fence-history.ts'
 import { machineState } from '../resources/machines.ts'
-import type { RequestsOptions } from '../resources/requests.ts'
+import type { Requests, RequestsOptions } from '../resources/requests.ts'
 import { isIdle } from '../resources/status.ts'
 import { withStatus } from '../resources/status-xml.ts'
 import { exit, ToolError } from './exit.ts'
@@ -27,7 +28,7 @@ import type { ClusterNode, LiveCluster, Output, Target } from './tool.ts'
  */
 export function withTools(
   handlers: Handlers,
-  editor: Editor,
+  { editor, order }: Pick<Requests, 'editor' | 'order'>,
   { node, state }: RequestsOptions,
   context: ResourceContext,
 ): Handlers {
@@ -63,6 +64,17 @@ export function withTools(
     return { code: exit.ok, stdout: '', stderr: warnings.map(one => `warning: ${one}\n`).join('') }
   }
 
+  async function within<T>(ms: number | undefined, work: Promise<T>): Promise<T> {
+    if (ms === undefined) return work
+    const ended = work.then(
+      result => () => result,
+      error => () => Promise.reject(error),
+    )
+    const outcome = await awaitWithTimeout(system.clock, ms, ended)
+    if (!outcome) throw new ToolError(exit.timeout, `timed out after ${ms} ms. A change may still take effect`)
+    return outcome()
+  }
+
   function live(client: number): LiveCluster {
     const { members, quorate } = quorumReport(node, state())?.verdict ?? controller()
     const nodeOf = (id: number): ClusterNode => ({
@@ -76,6 +88,12 @@ export function withTools(
       nodes: cluster().hosts.keys.map(nodeOf),
       quorate,
       settled: () => isIdle(controller()),
+      roundTrip: async () => void checked(await order('Barrier', {})),
+      within,
+      lastRingsOf: id => {
+        const { lastShared, lastFenced } = machineState(node, state(), 'Attributes') ?? {}
+        return { lastShared: lastShared?.get(id) ?? null, lastFenced: lastFenced?.get(id) ?? null }
+      },
       attributes: () => attributesOf(node, state()),
       setTransient: async change => void (await ask({ do: 'attribute-set', ...change }, client)),
       setPermanent: async change => void (await ask({ do: 'cib-attribute', ...change }, client)),

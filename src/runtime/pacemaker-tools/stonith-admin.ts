@@ -1,7 +1,7 @@
 import { codes, statuses } from '../resources/agents/operation.ts'
 import { exit, ToolError } from './exit.ts'
 import { historyLine } from './fencing-line.ts'
-import { defineTool, findNode, lastOf, type Target, type Tool } from './tool.ts'
+import { defineTool, findNode, lastOf, type Target, type Tool, timeoutOf } from './tool.ts'
 import { select } from './xpath.ts'
 
 const options = {
@@ -13,6 +13,10 @@ const options = {
   able: '-l --list=',
   query: '-Q --query=',
   targets: '-s --list-targets=',
+  tolerance: '--tolerance=',
+  timeout: '-t --timeout=',
+  // The history records the node of a request, and not its client.
+  tag: '-T --tag=',
   // pcs refuses its history commands unless --help lists these two. Every node has the whole history, so -b has no effect.
   broadcast: '-b --broadcast',
   cleanup: '-c --cleanup',
@@ -30,9 +34,17 @@ export const stonithAdmin: Tool = defineTool(options, async (call, target) => {
   if (command === 'able') return counted(await target.cluster().byHand.devicesFor(node), 'fence device')
   if (command === 'history') return history(target, node, 'verbose' in flags)
   if (command === 'confirm') await target.cluster().ask({ do: 'resources-confirm-fenced', node })
-  else await target.cluster().ask({ do: 'fence', node, action: command })
+  else if (!fencedWithin(target, node, command, timeoutOf(flags.tolerance)))
+    await target
+      .cluster()
+      .within(timeoutOf(flags.timeout), target.cluster().ask({ do: 'fence', node, action: command }))
   return ''
 })
+
+function fencedWithin({ fencings, now }: Target, node: string, action: string, ms: number | undefined): boolean {
+  const successes = fencings().filter(one => one.target === node && one.action === action && one.status === 'success')
+  return ms !== undefined && successes.some(({ at }) => Date.parse(at ?? '') + ms >= now * 1000)
+}
 
 function devicesOf(target: Target): readonly string[] {
   return select(target.configuration(), "//primitive[@class='stonith']").map(one => one.attributes.id ?? '')

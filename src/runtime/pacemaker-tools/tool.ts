@@ -17,6 +17,8 @@ export type Output = {
   readonly stdout: string
   readonly stderr: string
   readonly reads?: string
+  /** The call is to be repeated after this many milliseconds. */
+  readonly again?: number
 }
 
 /** The object that a tool works on: the cluster, or the file that `CIB_file` names. */
@@ -41,12 +43,18 @@ export interface LiveCluster {
   readonly quorate: boolean
   /** Whether no transition is running or due. */
   readonly settled: () => boolean
+  /** Resolves when every member has answered a multicast of this node. A dead node stays a member for a while. */
+  readonly roundTrip: () => Promise<void>
+  /** The last ring that this node shared with another, and the last before that node was fenced, unless it has returned. */
+  readonly lastRingsOf: (id: number) => { readonly lastShared: number | null; readonly lastFenced: number | null }
   readonly attributes: () => readonly TransientAttribute[]
   readonly setTransient: (change: TransientChange) => Promise<void>
   readonly setPermanent: (change: PermanentChange) => Promise<void>
   /** The output contains the warnings about the change. */
   readonly edit: (request: EditRequest) => Promise<Output>
   readonly byHand: ByHand
+  /** Rejects with the exit code for a timeout if `work` takes longer than `ms`. */
+  readonly within: <T>(ms: number | undefined, work: Promise<T>) => Promise<T>
   /** Sends a request to the handlers of the control socket. */
   readonly ask: (request: { readonly do: Request['do']; readonly [field: string]: unknown }) => Promise<Json>
 }

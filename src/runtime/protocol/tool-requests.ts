@@ -9,6 +9,7 @@ export const toolNames = [
   'crm_node',
   'crm_resource',
   'crmadmin',
+  'dlm_stonith',
   'stonith_admin',
 ] as const
 export type ToolName = (typeof toolNames)[number]

@@ -61,7 +61,7 @@ const reserved = /^(?:#(?!health)|shutdown$|fail-count-|last-failure-)/
 export function attributeRequests(
   { node, state }: { readonly node: Node; readonly state: () => NodeState },
   { cluster, sendSignal }: ResourceContext,
-): Listener & { readonly requests: Handlers } {
+): Listener & { readonly requests: Handlers; readonly setOwn: (name: string, value: string | null) => void } {
   const waiting = new Map<number, (result: UpdateResult) => void>()
   let count = 0
   const idOf = (name: string): NodeId | undefined =>
@@ -79,7 +79,6 @@ export function attributeRequests(
     const { name, dampen = null } = request
     const target = request.node === undefined ? node.self : idOf(request.node)
     if (target === undefined) return { error: `there is no node ${request.node}` }
-    if (reserved.test(name)) return { error: `the attribute ${name} is managed by the cluster` }
     const id = ++count
     const answer = new Promise<UpdateResult>(resolve => waiting.set(id, resolve))
     const assignment = assignmentOf(target, request)
@@ -98,8 +97,16 @@ export function attributeRequests(
       kind === 'AttributeUpdated'
         ? signal => waiting.get((signal as AttributeUpdated).id)?.((signal as AttributeUpdated).result)
         : undefined,
+    // For reserved names. It does nothing if the attribute has that value.
+    setOwn: (name, value) => {
+      const held = tableOf(node, state())?.get(node.self)?.get(name)?.current
+      if ((held?.exact ?? null) !== value) void set({ do: 'attribute-set', name, value } as Update)
+    },
     requests: {
-      'attribute-set': set,
+      'attribute-set': request =>
+        reserved.test(request.name)
+          ? { error: `the attribute ${request.name} is managed by the cluster` }
+          : set(request),
       attributes: ({ node: asked, name }) => {
         const id = asked === undefined ? undefined : idOf(asked)
         const wanted = id === undefined ? asked : nameIn(cluster(), id)

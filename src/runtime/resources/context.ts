@@ -4,6 +4,7 @@ import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { System } from '../daemon/system.ts'
 import type { Clock } from '../host/clock.ts'
+import type { Log } from '../host/log.ts'
 import type { AgentSystem } from './agents/program.ts'
 import type { Executor } from './agents/run.ts'
 
@@ -15,7 +16,7 @@ export interface ResourceContext {
   readonly system: System & AgentSystem
   readonly executor: Executor
   readonly sendSignal: (signal: Named) => void
-  readonly log: (event: string, text: string) => void
+  readonly log: Log
 }
 
 /** The wall-clock time in seconds since 1970, the unit that the controller uses. */

@@ -36,7 +36,7 @@ export function currentCib(folder: string, { cluster, system, log }: ResourceCon
     if (last === cluster().source) return
     last = cluster().source
     const notes = limitationNotes(cluster())
-    for (const note of notes) if (!logged.has(withoutPosition(note))) log('cib', note)
+    for (const note of notes) if (!logged.has(withoutPosition(note))) log('cib', note, 'warning')
     logged = new Set(notes.map(withoutPosition))
     if (written === undefined || Math.min(last.length, written.length) <= maxEagerCopyBytes) write()
   }
@@ -54,7 +54,7 @@ export function currentCib(folder: string, { cluster, system, log }: ResourceCon
       failing = false
     } catch (error) {
       // The next minute tick tries again.
-      if (!failing) log('cib', `cannot update ${file}: ${(error as Error).message}`)
+      if (!failing) log('cib', `cannot update ${file}: ${(error as Error).message}`, 'warning')
       failing = true
     }
   }

@@ -31,11 +31,12 @@ export function departureRecorder(
       log(
         'ticket',
         `resources of ticket ${JSON.stringify(ticket)} stay active: its member must keep running, or another site starts them too`,
+        'warning',
       )
     try {
       replaceFile(system.files, file, printDeparture(departure, system.bootId()))
     } catch (error) {
-      log('leaving', `cannot write ${file}: ${(error as Error).message}`)
+      log('leaving', `cannot write ${file}: ${(error as Error).message}`, 'warning')
     }
   }
 

@@ -10,14 +10,17 @@ import type {
   Shoot,
   Survey,
 } from '../../../gen/cluster/fencer.ts'
+import { selfReset } from '../../../gen/cluster/fencer.ts'
 import type { Announced, Obey } from '../../../gen/cluster/messages.ts'
+import { mayCallSbd } from '../../../gen/cluster/sbd-fencing.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
-import { List, rec } from '../../core/value.ts'
+import { List, rec, type SortedSet } from '../../core/value.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { namesIn } from './agents/fence-traits.ts'
 import { type Fencing, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
+import { isSbdDevice } from './agents/sbd.ts'
 import { entryIn, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 import { fencingCause } from './log-texts.ts'
@@ -27,9 +30,13 @@ import { type ActionsOf, topologyOf } from './topology.ts'
 const noDevices: Topology = rec({ levels: new List([]), devices: new List([]) })
 
 /** Calls the devices that the machine `Fencer` names, and logs the results. */
-export function fencing({ cluster, here, executor, sendSignal, log }: ResourceContext): Listener {
+export function fencing(
+  { cluster, here, executor, sendSignal, log }: ResourceContext,
+  sbdNodes: () => SortedSet<NodeId>,
+): Listener {
   const actionsOf = readingMetadata(executor)
   const nameOf = (node: NodeId): string => nameIn(cluster(), node)
+  const assumedReset = (node: NodeId): string => `${nameOf(node)} is assumed to have been reset by its watchdog`
   let selfFencing: SelfFencing['nodes'] | undefined
   const ordered = new Set<NodeId>()
 
@@ -41,19 +48,28 @@ export function fencing({ cluster, here, executor, sendSignal, log }: ResourceCo
     } catch (error) {
       if (!(error instanceof Intractable)) throw error
       // No device is tried: without the levels, cutting one of two power supplies would count as a successful fencing.
-      log('fencing', `fencing-topology: ${error.message.replace('rsc-pattern', 'target-pattern')}`)
+      log('fencing', `fencing-topology: ${error.message.replace('rsc-pattern', 'target-pattern')}`, 'error')
     }
     if (levelsOf(topology, 'off').size === 0 && !selfFencing?.has(node))
-      log('fencing', `no fence device or level is configured for ${nameOf(node)}`)
+      log('fencing', `no fence device or level is configured for ${nameOf(node)}`, 'error')
     sendSignal(rec({ kind: 'Surveyed', node, topology }))
   }
 
   async function shoot({ device, node: id, name, action, timeout }: Shoot): Promise<void> {
     const parameters = parametersOf(cluster(), here(), device)
     const type = cluster().cib.resources.items.find(one => one.name === device)?.type ?? ''
+    if (isSbdDevice(type) && !mayCallSbd(action, id, sbdNodes())) {
+      log(
+        'fencing',
+        `${device} could not fence ${name}: it ran no sbd with a watchdog when this node last saw it`,
+        'warning',
+      )
+      return sendSignal(rec({ kind: 'Shot', device, node: id, done: false }))
+    }
     const query = isQuery(action)
     const target = action === 'on' || ordered.has(id) ? undefined : entryIn(cluster(), id)
-    if (!query) log('fencing', `${action} of ${name} by ${device}${target ? `, since ${fencingCause(target)}` : ''}`)
+    if (!query)
+      log('fencing', `${action} of ${name} by ${device}${target ? `, since ${fencingCause(target)}` : ''}`, 'warning')
     const { status, code, reason } = await executor.fence({
       device: { resource: device, type, parameters },
       target: { name, id },
@@ -62,7 +78,7 @@ export function fencing({ cluster, here, executor, sendSignal, log }: ResourceCo
     })
     const done = succeeded(status, code)
     const failure = query ? 'is not eligible to fence' : action === 'on' ? 'could not unfence' : 'could not fence'
-    if (!done) log('fencing', `${device} ${failure} ${name}${reason ? `: ${reason}` : ''}`)
+    if (!done) log('fencing', `${device} ${failure} ${name}${reason ? `: ${reason}` : ''}`, 'warning')
     sendSignal(rec({ kind: 'Shot', device, node: id, done }))
   }
 
@@ -79,27 +95,37 @@ export function fencing({ cluster, here, executor, sendSignal, log }: ResourceCo
     Survey: signal => void survey(signal as Survey),
     Shoot: signal => void shoot(signal as Shoot),
     FencingOver: signal => {
-      const { node, action, done } = signal as FencingOver
-      if (done) log('fencing', `${nameOf(node)} is ${action === 'on' ? 'unfenced' : 'fenced'}`)
+      const { node, action, done, succeeded } = signal as FencingOver
+      if (done && succeeded.has(selfReset)) log('fencing', assumedReset(node), 'warning')
+      else if (done)
+        log(
+          'fencing',
+          `${nameOf(node)} is ${action === 'on' ? 'unfenced' : 'fenced'}`,
+          action === 'on' ? 'info' : 'warning',
+        )
     },
     LeftSwitchedOff: signal => {
       const { node, devices } = signal as LeftSwitchedOff
       const outcome = `${devices.items.join(', ')} stays switched off until the next reboot by fencing, or until you switch it on`
-      log('fencing', `fencing of ${nameOf(node)} was abandoned because the membership changed: ${outcome}`)
+      log('fencing', `fencing of ${nameOf(node)} was abandoned because the membership changed: ${outcome}`, 'error')
     },
     Announced: signal => {
       const { word, from } = signal as Announced
       if (word.kind === 'AwaitsReset')
-        log('fencing', `waiting ${word.time / 1000} s for the watchdog of ${nameOf(word.node)} to reset it`)
+        log('fencing', `waiting ${word.time / 1000} s for the watchdog of ${nameOf(word.node)} to reset it`, 'warning')
       if (word.kind === 'Fenced' && word.done && cluster().hosts.get(from) !== here())
-        log('fencing', `${nameOf(from)} has fenced ${nameOf(word.node)}`)
+        log(
+          'fencing',
+          word.succeeded.has(selfReset) ? assumedReset(word.node) : `${nameOf(from)} has fenced ${nameOf(word.node)}`,
+          'warning',
+        )
     },
     FencingFailed: signal => {
       const { node, action, fencers, retry } = signal as FencingFailed
       const what = `${action === 'on' ? 'Unfencing' : 'Fencing'} of ${nameOf(node)}`
       const next = retry > 0 ? `. Next attempt in ${retry / 1000} s` : ''
       ordered.delete(node)
-      log('fencing', `${what} failed on ${fencers.items.map(nameOf).join(', ')}${next}`)
+      log('fencing', `${what} failed on ${fencers.items.map(nameOf).join(', ')}${next}`, 'error')
     },
     Obey: signal => {
       const { order, from } = signal as Obey

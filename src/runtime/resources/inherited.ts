@@ -62,6 +62,7 @@ export function inheritanceOf(
       log(
         'resource',
         `${file} is unreadable: resources that were removed or changed since the last run are not looked for`,
+        'warning',
       )
       return []
     }
@@ -76,7 +77,7 @@ export function inheritanceOf(
       stored.save(all as unknown as Json)
       failing = false
     } catch (error) {
-      if (!failing) log('resource', `cannot update ${file}: ${(error as Error).message}`)
+      if (!failing) log('resource', `cannot update ${file}: ${(error as Error).message}`, 'warning')
       failing = true
       cancel = system.clock.after(retryMs, save)
     }

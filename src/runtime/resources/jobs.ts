@@ -10,7 +10,7 @@ import { type ActionResult, codes, type Operation, statuses, undegraded } from '
 import { type AgentCalls, createCalls } from './calls.ts'
 import { type ResourceContext, seconds } from './context.ts'
 import type { Inheritance } from './inherited.ts'
-import { degradedText, resultText } from './log-texts.ts'
+import { degradedText, resultText, severityOfResult } from './log-texts.ts'
 import { agentMetadata } from './metadata.ts'
 import { instanceOf } from './operations.ts'
 import { createThrottle } from './throttle.ts'
@@ -78,7 +78,7 @@ export function jobRunner(
     else if (job.interval > 0) failures.set(job.interval, result.code)
     if (failures.size > 0) failing.set(instance, failures)
     else failing.delete(instance)
-    if (text !== undefined && before !== result.code) log('resource', text)
+    if (text !== undefined && before !== result.code) log('resource', text, severityOfResult(job, result))
     if (text === undefined && before !== undefined && result.status === statuses.done)
       log('resource', `the monitor of ${job.name} succeeds again`)
   }
@@ -86,7 +86,7 @@ export function jobRunner(
   /** An operator has reported that the resource has failed. */
   async function reportFailure({ job }: Run): Promise<void> {
     const result = { status: statuses.done, code: codes.generic, reason: 'reported by an operator' }
-    log('resource', resultText(job, result) ?? '')
+    log('resource', resultText(job, result) ?? '', 'warning')
     sendSignal(rec({ kind: 'Ended', job, ending: rec({ ...result, at: seconds(system.clock) }) }))
   }
 
@@ -120,7 +120,7 @@ export function jobRunner(
     logResult(job, ended)
     if (interval > 0 && foundActive(status, code) && degraded.has(monitor) !== (undegraded(code) !== code)) {
       if (!degraded.delete(monitor)) degraded.add(monitor)
-      log('resource', degradedText(job, ended))
+      log('resource', degradedText(job, ended), 'warning')
     }
     const ending = rec({ status, code, at: seconds(system.clock), reason: '' })
     if (failed(job, ending) && status !== statuses.cancelled) calls.failed(operation)

@@ -1,5 +1,6 @@
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import type { NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
+import type { Severity } from '../host/log.ts'
 import { type ActionResult, codes, statuses, undegraded } from './agents/operation.ts'
 
 /** The log line for a finished action. Undefined for a recurring monitor that had the expected result or was cancelled. */
@@ -15,6 +16,13 @@ export function resultText(job: Job, { status, code: exit, reason }: ActionResul
   if (task === 'monitor' && code in rolesFound) return `the monitor of ${name} found it ${rolesFound[code]}${why}`
   const result = code === expected ? 'done' : `failed with ${codeText(exit)}${why}`
   return `${task === 'settle' ? 'settling stop' : task} of ${name} ${result}`
+}
+
+/** The severity of that line. A failed stop leads to fencing, or blocks the resource. */
+export function severityOfResult({ task, interval, expected }: Job, result: ActionResult): Severity {
+  const code = undegraded(result.code)
+  if (code === expected || (task === 'monitor' && interval === 0 && code in probeResults)) return 'info'
+  return task === 'stop' ? 'error' : 'warning'
 }
 
 const probeResults: Readonly<Record<number, string>> = {

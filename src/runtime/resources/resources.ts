@@ -8,6 +8,7 @@ import { answering, type Handlers, type Service } from '../daemon/service.ts'
 import { realSystem, type System } from '../daemon/system.ts'
 import { combineListeners, type Listener } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
+import type { Log } from '../host/log.ts'
 import type { DiskSpace } from '../host/store.ts'
 import type { AgentSystem } from './agents/program.ts'
 import { printable } from './agents/results.ts'
@@ -16,7 +17,6 @@ import { realAgents } from './agents/system.ts'
 import { alerting } from './alerts/alerts.ts'
 import { createAlertSender } from './alerts/sender.ts'
 import { attributeRequests } from './attributes.ts'
-import type { Editor } from './cib/editor.ts'
 import { cibHandlers } from './cib/handlers.ts'
 import { configurationOf } from './configuration.ts'
 import { localTime, type ResourceContext, seconds } from './context.ts'
@@ -30,8 +30,9 @@ import { machineState } from './machines.ts'
 import { nodelistLog } from './nodelist.ts'
 import { operatorRequests } from './operator/service.ts'
 import { dispatching } from './remote/dispatch.ts'
-import { type ClusterRequest, createRequests, type RequestsOptions } from './requests.ts'
+import { type ClusterRequest, createRequests, type Requests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
+import { sbdNodes } from './sbd-nodes.ts'
 import { siteRequests } from './site-requests.ts'
 import { startCounts } from './start-counts.ts'
 import { storageChecks } from './storage.ts'
@@ -54,7 +55,7 @@ export interface Resources extends Service {
 /** Adds the requests of Pacemaker's tools to the service's own. */
 export type WithTools = (
   handlers: Handlers,
-  editor: Editor,
+  requests: Pick<Requests, 'editor' | 'order'>,
   options: RequestsOptions,
   context: ResourceContext,
 ) => Handlers
@@ -69,7 +70,7 @@ interface ResourcesOptions extends RequestsOptions {
   readonly system?: System & AgentSystem
   readonly executor: Executor
   readonly withTools?: WithTools
-  readonly log: (event: string, text: string) => void
+  readonly log: Log
 }
 
 /** The interval at which the controller receives the wall-clock time. */
@@ -87,7 +88,7 @@ const verbs: readonly ClusterRequest['do'][] = [
 export function createResources(options: ResourcesOptions): Resources {
   const { node, state, sendSignal, executor, log, system = { ...realSystem, ...realAgents } } = options
   const { clock } = system
-  const alerts = createAlertSender(text => log('alert', text), system.spawn, system)
+  const alerts = createAlertSender(text => log('alert', text, 'warning'), system.spawn, system)
   const controller = (): ControllerState => machineState(node, state(), 'Controller') as ControllerState
   const cluster = (): Cluster => controller().replica.cluster
   const here = () => cluster().hosts.get(node.self) ?? -1
@@ -99,6 +100,10 @@ export function createResources(options: ResourcesOptions): Resources {
   const operator = operatorRequests(options, context, requests)
   const attributes = attributeRequests(options, context)
   const starts = startCounts(context)
+  const sbd = sbdNodes(options.folder, context, {
+    setOwn: attributes.setOwn,
+    members: () => machineState(node, state(), 'Attributes')?.holders ?? [],
+  })
   const stopTicking = every(clock, tick, () => sendSignal(rec({ kind: 'Clock', now: seconds(clock) })))
   let released = false
   // Unless it is shutting down already, a node is released because it was fenced.
@@ -110,10 +115,11 @@ export function createResources(options: ResourcesOptions): Resources {
       released = true
     },
     ReadClock: () => sendSignal(rec({ kind: 'ClockRead', reading: localTime(clock) })),
-    ShutdownEscalated: () => log('leaving', 'the shutdown is blocked: leaving uncleanly, so this node may be fenced'),
-    FencedAlive: () => log('fencing', 'this node was reported as fenced and still runs: leaving the cluster'),
+    ShutdownEscalated: () =>
+      log('leaving', 'the shutdown is blocked: leaving uncleanly, so this node may be fenced', 'error'),
+    FencedAlive: () => log('fencing', 'this node was reported as fenced and still runs: leaving the cluster', 'error'),
     LeaseExpired: signal =>
-      log('ticket', `the lease of ticket ${printable((signal as LeaseExpired).ticket)} has expired`),
+      log('ticket', `the lease of ticket ${printable((signal as LeaseExpired).ticket)} has expired`, 'warning'),
   }
 
   const handlers = {
@@ -137,7 +143,8 @@ export function createResources(options: ResourcesOptions): Resources {
       currentCib(options.folder, context),
       departureRecorder(options.folder, controller, context),
       revisionLog(options.folder, context),
-      fencing(context),
+      sbd,
+      fencing(context, sbd.known),
       manual,
       starts,
       versionLog(context),
@@ -150,7 +157,7 @@ export function createResources(options: ResourcesOptions): Resources {
         send: alerts.send,
       }),
     ]),
-    requests: options.withTools?.(handlers, requests.editor, options, context) ?? handlers,
+    requests: options.withTools?.(handlers, requests, options, context) ?? handlers,
     ask: requests.ask,
     shutdown: hurried => {
       if (released) return undefined
@@ -161,6 +168,7 @@ export function createResources(options: ResourcesOptions): Resources {
     },
     close: async () => {
       stopTicking()
+      sbd.close()
       operator.close()
       running.close()
       await Promise.all([executor.close(), alerts.close()])

@@ -51,7 +51,7 @@ export function revisionLog(folder: string, { cluster, system, log }: ResourceCo
     Announced: signal => {
       const { word, from } = signal as Announced
       if (word.kind === 'KeepsAside')
-        for (const one of word.revisions) log('cib', conflictText(nameIn(cluster(), from), one))
+        for (const one of word.revisions) log('cib', conflictText(nameIn(cluster(), from), one), 'warning')
     },
   }
   return { handlerFor: kind => signalHandlers[kind] }

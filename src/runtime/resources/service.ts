@@ -3,6 +3,7 @@ import { Untrusted } from '../../os/trust.ts'
 import { controlPath } from '../control/control.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
+import { severityOfAgentLine } from './agents/agent-log.ts'
 import type { AgentSystem } from './agents/program.ts'
 import { createExecutor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
@@ -33,7 +34,7 @@ export function resourceService(
   try {
     system.writePidFile(path.join(folder, 'pid'))
   } catch (error) {
-    log('agent', `fence_muster cannot fence this node: ${(error as Error).message}`)
+    log('agent', `fence_muster cannot fence this node: ${(error as Error).message}`, 'warning')
   }
   const tools = path.resolve(folder, 'tools')
   try {
@@ -41,7 +42,7 @@ export function resourceService(
   } catch (error) {
     // Agents would run whatever another user has put there.
     if (error instanceof Untrusted) throw error
-    log('agent', `agents cannot run crm_attribute and the other tools: ${(error as Error).message}`)
+    log('agent', `agents cannot run crm_attribute and the other tools: ${(error as Error).message}`, 'error')
   }
   const nodes = path.dirname(path.resolve(folder))
   const executor = createExecutor({
@@ -50,7 +51,7 @@ export function resourceService(
     tools,
     state: path.resolve(folder),
     inFlight: path.join(folder, 'in-flight'),
-    log: text => log('agent', text),
+    log: text => log('agent', text, severityOfAgentLine(text)),
   })
   return createResources({
     node,

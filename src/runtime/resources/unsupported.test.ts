@@ -34,14 +34,11 @@ test.each(
     'a bundle': cib('<bundle id="b"/>'),
     'a remote node': cib(agent('ocf:pacemaker:remote')),
     'a guest node': cib(trial('vm', meta({ 'remote-node': 'guest' }))),
-    sbd: cib(agent('stonith::fence_sbd')),
     'a Linux-HA plugin': cib(agent('stonith::external/ssh')),
     nagios: cib(agent('nagios::check_tcp')),
-    'an agent with a fixed path to a tool': cib(agent('ocf:heartbeat:storage-mon')),
     'ClusterMon by a template': cib(
       `${agent('ocf:pacemaker:ClusterMon').replaceAll('primitive', 'template')}<primitive id="p" template="r"/>`,
     ),
-    'promotable drbd, even with scores': cib(promotable(agent('ocf:linbit:drbd')), scored),
     cibsecret: cib(trial('r', parameters({ passwd: 'lrm://' }))),
     'an invalid date': cib(trial('r', dated('meta_attributes', 'x', '<date_expression operation="gt" start="May"/>'))),
     'the moon': cib(trial('r', dated('meta_attributes', 'x', dateSpec('moon="4"')))),
@@ -67,6 +64,9 @@ test.each(
 
 test.each(
   Object.entries({
+    sbd: cib(agent('stonith::fence_sbd')),
+    'the plugin for sbd': cib(agent('stonith::external/sbd')),
+    controld: cib(agent('ocf:pacemaker:controld')),
     ping: cib(agent('ocf:pacemaker:ping')),
     'shutdown-lock': option('shutdown-lock', 'true'),
     'a date': cib(trial('r', dated('instance_attributes', 'x'))),
@@ -84,8 +84,17 @@ test('an unknown agent is checked by the tools that its code calls', () => {
   script('resource.d/own/Scoring', '/usr/sbin/crm_master -v 5')
   script('resource.d/own/Plain', '# no crm_ticket here\ncrm_master -v 5')
   const texts = [promotable(agent('ocf:own:Scoring')), agent('ocf:own:Scoring'), agent('ocf:own:Plain')]
-  const verdicts = texts.map(one => verdict(cib(one), { toolsOf: installedTools(folder) }))
+  const verdicts = texts.map(one => verdict(cib(one), { toolsOf: installedTools(folder, () => false) }))
   expect(verdicts).toEqual(['refused CB006', 'accepted CB012', 'accepted'])
+})
+
+test.each([
+  [promotable(agent('ocf:linbit:drbd')), 'accepted CB012'],
+  [agent('ocf:heartbeat:storage-mon'), 'accepted CB012'],
+  [promotable(agent('ocf:suse:SAPHana')), 'refused CB006'],
+])('%s needs the tools in /usr/sbin', (text, without) => {
+  const given = (installed: boolean) => verdict(cib(text), { toolsOf: installedTools(bench().folder, () => installed) })
+  expect([given(false), given(true)]).toEqual([without, 'accepted'])
 })
 
 test('a replacement names every feature with its line and column', () => {
@@ -100,7 +109,7 @@ test('a replacement names every feature with its line and column', () => {
 })
 
 test('unsafe resources of a stored CIB are only monitored and stopped, and the others run', async () => {
-  const resources = `<bundle id="b"/>${promotable(agent('ocf:linbit:drbd'))}<group id="g">${trial('after')}</group>${trial('web')}`
+  const resources = `<bundle id="b"/>${promotable(agent('ocf:heartbeat:o2cb'))}<group id="g">${trial('after')}</group>${trial('web')}`
   const text = cib(resources).replace(
     '<constraints/>',
     '<constraints><rsc_order id="o" first="b" then="g"/></constraints>',
@@ -112,7 +121,7 @@ test('unsafe resources of a stored CIB are only monitored and stopped, and the o
       ['start', 'promote', 'monitor', 'stop'].map(async task => (await run(operation(task, { resource }))).code),
     )
   expect((await Promise.all(['r', 'after', 'web'].map(codes))).map(String)).toEqual(['6,6,0,0', '6,6,0,0', '0,0,0,0'])
-  expect(unsupportedNotes(cluster).join('\n')).toMatch(/^UNSUPPORTED.*:4:12: b: bundles.*\nUNSUPPORTED.*drbd/)
+  expect(unsupportedNotes(cluster).join('\n')).toMatch(/^UNSUPPORTED.*:4:12: b: bundles.*\nUNSUPPORTED.*o2cb/)
 })
 
 test.each([

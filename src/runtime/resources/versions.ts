@@ -24,7 +24,7 @@ export function upgradeNotes(used: number = protocolVersion): string[] {
 
 export function versionLog({ cluster, log }: ResourceContext): Listener {
   const report = ({ node, version }: Incompatible): void =>
-    log('version', incompatibility(nameIn(cluster(), node), version))
+    log('version', incompatibility(nameIn(cluster(), node), version), 'error')
   return { handlerFor: kind => (kind === 'Incompatible' ? signal => report(signal as Incompatible) : undefined) }
 }
 

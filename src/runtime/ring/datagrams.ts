@@ -91,8 +91,8 @@ export function batchedDatagrams(socket: Socket, port: number, mmsg: Mmsg): Data
   }
 }
 
-/** Node has no public interface for the descriptor. If it is not found, datagrams are not batched. */
-function descriptorOf(socket: Socket): number | undefined {
+/** Node has no public interface for the descriptor. */
+export function descriptorOf(socket: Socket): number | undefined {
   return Object.getOwnPropertySymbols(socket)
     .map(symbol => Reflect.get(socket, symbol)?.handle?.fd as unknown)
     .find((fd): fd is number => typeof fd === 'number' && fd >= 0)

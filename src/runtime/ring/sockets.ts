@@ -1,8 +1,9 @@
 import { createSocket, type Socket, type SocketOptions } from 'node:dgram'
 import { isIPv6 } from 'node:net'
 import type { NodeId } from '../../core/machine.ts'
+import { libcFunction } from '../../os/libc.ts'
 import { type Counters, counters } from './counters.ts'
-import { batchedDatagrams, type Datagrams, plainDatagrams } from './datagrams.ts'
+import { batchedDatagrams, type Datagrams, descriptorOf, plainDatagrams } from './datagrams.ts'
 import { loadMmsg } from './mmsg.ts'
 
 /** Which traffic with a node is dropped: incoming, outgoing or both. */
@@ -127,11 +128,21 @@ function bind(socket: Socket, port: number, address: string): Promise<void> {
   })
 }
 
+/** Exceeds `net.core.rmem_max` and `wmem_max`, as corosync does. It has no effect without CAP_NET_ADMIN. */
+function forceBuffers(socket: Socket, bytes: number): void {
+  const [SOL_SOCKET, SO_SNDBUFFORCE, SO_RCVBUFFORCE] = [1, 32, 33]
+  const [fd, setsockopt] = [descriptorOf(socket), libcFunction('int setsockopt(int, int, int, void *, unsigned int)')]
+  if (fd === undefined) return
+  for (const option of [SO_RCVBUFFORCE, SO_SNDBUFFORCE]) setsockopt?.(fd, SOL_SOCKET, option, Int32Array.of(bytes), 4)
+}
+
 /** Large buffers absorb a burst of join messages. The kernel may grant less than is requested, or refuse. */
 function growBuffers(socket: Socket, bytes: number): void {
   try {
     socket.setRecvBufferSize(bytes)
     socket.setSendBufferSize(bytes)
+    // Linux reports twice the size that it has granted.
+    if (Math.min(socket.getRecvBufferSize(), socket.getSendBufferSize()) < 2 * bytes) forceBuffers(socket, bytes)
   } catch {
     // The node can run with the default size.
   }

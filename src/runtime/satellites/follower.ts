@@ -3,6 +3,7 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { satelliteProvider } from '../groups/quorum-info.ts'
+import type { Log } from '../host/log.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { type CloseReason, closeReasons } from './link.ts'
 
@@ -41,11 +42,7 @@ interface Attached {
 /** The message `Release` carries no reason. */
 const released = 'it has released this satellite (a stop, a move, a reload, a new ring or a loss of quorum)'
 
-export function createFollower(
-  self: NodeId,
-  log: (event: string, text: string) => void,
-  notify: (client: number, line: string) => void,
-): Follower {
+export function createFollower(self: NodeId, log: Log, notify: (client: number, line: string) => void): Follower {
   const clients = new Set<number>()
   const watchers = new Set<number>()
   const counts = { attached: 0, missed: 0 }
@@ -66,12 +63,12 @@ export function createFollower(
     },
     Detached: () => {
       const why = leaving ? 'this satellite is shutting down' : closeReason ? closeReasons[closeReason] : released
-      log('detached', `node ${parent} is no longer the parent: ${why}`)
+      log('detached', `node ${parent} is no longer the parent: ${why}`, 'warning')
       parent = undefined
     },
     Missed: () => {
       counts.missed++
-      log('missed', 'messages were lost: no parent still had them')
+      log('missed', 'messages were lost: no parent still had them', 'warning')
       for (const client of clients) notify(client, '{"event":"missed"}')
     },
     QuorumForwarded: signal => {

@@ -3,6 +3,7 @@
  * This folder carries their messages: a parent connects to a satellite over TCP (`parent-links.ts`, `satellite-server.ts`), both prove
  * that they have the key (`handshake.ts`), and then they exchange encrypted frames (`link.ts`).
  */
+
 import type { ParentState } from '../../../gen/satellite/parent.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
@@ -13,6 +14,7 @@ import { parentEnd, type Receiver, receiverIn } from '../../specs/stacks.ts'
 import type { MachineConfig } from '../control/configure.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Host } from '../host/host.ts'
+import type { Log } from '../host/log.ts'
 import type { Counters } from '../ring/counters.ts'
 import { codecOf } from './codec.ts'
 import { closeReasons } from './link.ts'
@@ -44,7 +46,7 @@ interface ParentPorts {
   /** Returns `undefined` while the node starts. */
   readonly host: () => Host | undefined
   readonly counters: Counters
-  readonly log: (event: string, text: string) => void
+  readonly log: Log
 }
 
 /** A ring node's connections to its satellites, with their status and metrics. */

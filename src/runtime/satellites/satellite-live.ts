@@ -192,7 +192,7 @@ function configuration({ listing: first, reread, log }: SatelliteOptions, conf: 
         log('reload', `${next.file.file}: takes effect after a restart: the address ${now.address}:${now.port}`)
       listing = next
     } catch (error) {
-      log('reload', `reload rejected: ${(error as Error).message}`)
+      log('reload', `reload rejected: ${(error as Error).message}`, 'error')
       return (error as Error).message
     }
     log('reload', 'configuration and key were reloaded')

@@ -110,7 +110,7 @@ function countingCodec(
   daemon: Assembly,
 ): Codec {
   const { clock } = daemon.system
-  const warn = rateLimitedWarn(text => daemon.log('dropped', text), clock)
+  const warn = rateLimitedWarn(text => daemon.log('dropped', text, 'warning'), clock)
   return {
     ...codec,
     decode: bytes => {
@@ -138,7 +138,11 @@ function clockSteps({ log, system: { clock } }: Assembly): Service {
       const step = clock.wall() - clock.now() - offset
       offset += step
       if (Math.abs(step) > stepMs)
-        log('clock', `the system clock stepped by ${Math.round(step / 1000)} s; leases use the monotonic clock`)
+        log(
+          'clock',
+          `the system clock stepped by ${Math.round(step / 1000)} s; leases use the monotonic clock`,
+          'warning',
+        )
     }),
   }
 }

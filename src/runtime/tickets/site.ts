@@ -57,7 +57,12 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
       if (!found) reportSurvey(undefined)
       why = (error as Error).message
     }
-    if (why !== failure) daemon.log('site', why ? `the cluster does not answer: ${why}` : 'the cluster answers again')
+    if (why !== failure)
+      daemon.log(
+        'site',
+        why ? `the cluster does not answer: ${why}` : 'the cluster answers again',
+        why ? 'warning' : 'info',
+      )
     failure = why
     return why
   }

@@ -65,6 +65,7 @@ export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log:
       log(
         'ticket',
         `this member keeps the ticket and does not exit: ${cause}. Start the node again. After a second SIGTERM, another site may start them too`,
+        'warning',
       )
     lastExitBlocker = cause
   }
@@ -100,7 +101,7 @@ export function createTicketLog(host: Host, nameOf: (id: NodeId) => string, log:
     severalOwners: owners => {
       const now = owners.map(nameOf).join(' and ')
       if (now !== lastOwners)
-        log('ticket', `WARNING: this manual ticket is granted to ${now}; revoke it at one of them`)
+        log('ticket', `WARNING: this manual ticket is granted to ${now}; revoke it at one of them`, 'error')
       lastOwners = now
     },
   }

@@ -4,6 +4,7 @@ import type { Answered, Declined, DrainTicket, WriteTicket } from '../../../gen/
 import type { Named, NodeId } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
+import type { Log } from '../host/log.ts'
 import type { Cib } from './cib.ts'
 import { absenceTexts, cibCalls } from './cib-calls.ts'
 import type { Site } from './site.ts'
@@ -92,7 +93,7 @@ export function serveTicket(
   const { clock } = daemon.system
   const view = (): TicketView => viewOf(host)
   const nameOf = (id: NodeId): string => options.addresses.get(id) ?? String(id)
-  const log = (event: string, text: string): void => daemon.log(event, `${ticket}: ${text}`)
+  const log: Log = (event, text, severity) => daemon.log(event, `${ticket}: ${text}`, severity)
   const ticketLog = createTicketLog(host, nameOf, log)
   const waiting = new Set<(answer?: Answer) => void>()
   let exit: (() => void) | undefined
@@ -148,11 +149,12 @@ export function serveTicket(
       },
     },
   ])
-  if (options.cib) host.serve([cibCalls(ticket, host, { cib: options.cib, clock, log: text => log('cib', text) })])
+  if (options.cib)
+    host.serve([cibCalls(ticket, host, { cib: options.cib, clock, log: text => log('cib', text, 'warning') })])
   options.site?.attach(ticket, host)
   void ready
     .then(importAttributes)
-    .catch((error: Error) => log('cib', `its attributes cannot be read: ${error.message}`))
+    .catch((error: Error) => log('cib', `its attributes cannot be read: ${error.message}`, 'warning'))
 
   async function importAttributes(): Promise<void> {
     for (const [name, value] of (await options.cib?.().attributes?.(ticket))?.slice(0, maxAttributes) ?? [])
@@ -239,7 +241,7 @@ export function serveTicket(
       await options
         .cib?.()
         .setAttribute?.(ticket, name, value)
-        .catch((error: Error) => log('cib', `its attribute ${name} is not in the CIB: ${error.message}`))
+        .catch((error: Error) => log('cib', `its attribute ${name} is not in the CIB: ${error.message}`, 'warning'))
       return done
     },
     shutDown: () =>

@@ -54,6 +54,7 @@ export const muster: Wordings = {
     line('device-failed', /<device> could not fence <node>(?:: (?<reason>.*))?/, { reason: 'no reason given' }),
     line('fence-failed', /Fencing of <node> failed on .*/),
     line('fenced', /<node> is fenced/),
+    line('fenced', /<node> is assumed to have been reset by its watchdog/, { by: 'its watchdog' }),
     line('fenced', /<by> has fenced <node>/),
     line('fenced', /the operator on \S+ confirms that <node> is off/, { by: 'a human' }),
     line('unfenced', /<node> is unfenced/),

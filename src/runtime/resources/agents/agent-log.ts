@@ -1,4 +1,5 @@
 import type { Clock } from '../../host/clock.ts'
+import type { Severity } from '../../host/log.ts'
 import { printable, reasonPrefix } from './results.ts'
 
 /** The standard error of a finished action, in which secrets are already masked. */
@@ -53,6 +54,12 @@ export function agentLog(log: (text: string) => void, clock: Pick<Clock, 'now'>)
       )
         log(`${resource} ${task}: ${line}`)
   }
+}
+
+/** The severity that `ocf_log` has written into a line. */
+export function severityOfAgentLine(text: string): Severity {
+  const word = /(?:^| )(CRIT|ERROR|WARNING|INFO): /.exec(text)?.[1] ?? 'INFO'
+  return word === 'INFO' ? 'info' : word === 'WARNING' ? 'warning' : 'error'
 }
 
 /** The exit reason is left out, since it is logged with the result. */

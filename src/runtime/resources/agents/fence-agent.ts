@@ -5,6 +5,7 @@ import { type ActionResult, codes } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
 import { type Outcome, pause, type RunControl, runProgram } from './program.ts'
 import { resultOf } from './results.ts'
+import { isSbdDevice } from './sbd.ts'
 import { shippedAgent } from './shipped.ts'
 
 export interface FenceAgent {
@@ -14,7 +15,8 @@ export interface FenceAgent {
 }
 
 /** Accepts only names that begin with `fence_`, since the folders also hold system programs: `stonith:reboot` must not run. */
-export function findFenceAgent(type: string, paths: AgentPaths): FenceAgent | { readonly why: string } {
+export function findFenceAgent(given: string, paths: AgentPaths): FenceAgent | { readonly why: string } {
+  const type = isSbdDevice(given) ? 'fence_sbd' : given
   const env = { PATH: paths.path, LC_ALL: 'C' }
   const found = paths.find(paths.fenceFolders, type)
   if (!type.startsWith('fence_')) return { why: `${paths.fenceFolders[0]}/${type}: fence agents are named fence_…` }

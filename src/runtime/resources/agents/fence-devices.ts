@@ -8,6 +8,7 @@ import { type ActionResult, codes, type Fencing, type Operation, statuses } from
 import type { AgentPaths } from './paths.ts'
 import { pause, type RunControl, runProgram } from './program.ts'
 import { notInstalled, unimplemented } from './results.ts'
+import { isSbdDevice, sbdParameters } from './sbd.ts'
 
 interface FenceDevices {
   /** Runs a resource action, such as start or monitor, of a fence device. */
@@ -67,7 +68,14 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
     return traits
   }
 
-  return { run, fence }
+  return {
+    run: (operation, control) => run(forAgent(operation), control),
+    fence: (fencing, control) => fence({ ...fencing, device: forAgent(fencing.device) }, control),
+  }
+}
+
+function forAgent<T extends Fencing['device']>(device: T): T {
+  return isSbdDevice(device.type) ? { ...device, parameters: sbdParameters(device.type, device.parameters) } : device
 }
 
 /** Succeeds if the `list` action names the target. Agents print a line for each plug: `PLUG` or `PLUG,ALIAS`, some with its state. */

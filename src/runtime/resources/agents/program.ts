@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process'
 import type { Readable, Writable } from 'node:stream'
 import type { Account } from '../../../os/accounts.ts'
+import { execErrorOf, spawnOrdinary } from '../../../os/priority.ts'
 import type { ToolsOf } from '../../../policy/support/agents.ts'
 import type { Clock } from '../../host/clock.ts'
 import type { InFlight } from './in-flight.ts'
@@ -36,6 +37,7 @@ export interface AgentSystem {
   readonly openInFlight?: (folder: string, log: (text: string) => void) => InFlight
   readonly installedTools?: () => ToolsOf
   readonly writeTools?: (folder: string, socket: string) => void
+  readonly sbdRuns?: () => boolean
   /** The user for alert agents, if it differs from the node's. */
   readonly alertAccount?: () => Account | undefined
   /** Where systemd reads overrides of units that last until the next boot. */
@@ -137,7 +139,14 @@ export function spawnProgram(program: Program, control: RunControl): Promise<Out
       if (code === null) return finish({ kind: 'killed', by: signal ?? 'a signal' })
       output.drain()
       errors.drain()
-      const exited = () => finish({ kind: 'exited', code, output: output.text(), errors: errorText() })
+      const exited = () => {
+        const failure = execErrorOf(code, errors.text())
+        finish(
+          failure
+            ? { kind: 'not started', code: failure, why: `spawn ${program.file} ${failure}` }
+            : { kind: 'exited', code, output: output.text(), errors: errorText() },
+        )
+      }
       // The event loop polls the pipes between a timer and `setImmediate`, so buffered output is still read.
       const open = setTimeout(() => setImmediate(exited), drainMs)
       void closed.then(() => {
@@ -159,16 +168,18 @@ function launch({ file, args, env, input, account }: Program): Launched | Outcom
   const [out, err] = [openPipe(), openPipe()]
   try {
     if (out && err && input === undefined && !account) {
-      const child = posixSpawn(file, args, env, [out.writer, err.writer])
+      const child = spawnOrdinary(file, args, (file, args) => posixSpawn(file, args, env, [out.writer, err.writer]))
       if (child) return { child, stdout: out.reader, stderr: err.reader }
     }
     const stdin = input === undefined ? 'ignore' : 'pipe'
-    const child = spawn(file, args, {
-      env,
-      ...account,
-      detached: true,
-      stdio: [stdin, out?.writer ?? 'pipe', err?.writer ?? 'pipe'],
-    })
+    const child = spawnOrdinary(file, args, (file, args) =>
+      spawn(file, args, {
+        env,
+        ...account,
+        detached: true,
+        stdio: [stdin, out?.writer ?? 'pipe', err?.writer ?? 'pipe'],
+      }),
+    )
     if (child.pid !== undefined) applyAgentLimit(child.pid)
     const [stdout, stderr] = [out?.reader ?? child.stdout, err?.reader ?? child.stderr]
     if (stdout && stderr) return { child, stdin: child.stdin, stdout, stderr }

@@ -89,12 +89,29 @@ test('systemd does not restart a service between its start and its stop', async 
   mkdirSync(`${folder}/units`)
   script(
     'bin/systemctl',
-    `cd ${folder}; case $1 in start) echo active >state;; stop) echo inactive >state;; is-active) exec cat state;; esac
+    `cd ${folder}; case $1 in start) echo active >state;; stop) echo inactive >state;; is-active) exec cat state;; show) exit;; esac
     echo $1 $(cat units/web.service.d/*.conf) >>asked`,
   )
   for (const task of ['start', 'stop']) expect((await executor.run(operation(task, unit))).code).toBe(0)
   expect(readFileSync(`${folder}/asked`, 'utf8').trim().split('\n')).toEqual([
-    ...['daemon-reload', 'start', 'stop'].map(verb => `${verb} [Service] Restart=no`),
+    ...['daemon-reload', 'start', 'stop'].map(verb => `${verb} [Unit] Before=muster.service [Service] Restart=no`),
     'daemon-reload',
   ])
+})
+
+test('a stop that waits for the stop of the node is told to ignore that order', async () => {
+  const { executor, folder, script } = bench()
+  mkdirSync(`${folder}/units`)
+  script(
+    'bin/systemctl',
+    `cd ${folder}; case $* in
+      start*) echo active >state;;
+      is-active*) cat state;;
+      show*muster.service) echo 17;;
+      stop*ignore-dependencies) echo inactive >state;;
+      stop*) until grep -q inactive state; do sleep 0.1; done;;
+    esac`,
+  )
+  for (const task of ['start', 'stop'])
+    expect(await executor.run(operation(task, unit))).toEqual({ status: 0, code: 0 })
 })

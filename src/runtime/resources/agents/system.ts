@@ -5,6 +5,7 @@ import { openInFlight } from './in-flight.ts'
 import { findIn } from './paths.ts'
 import { writePidFile } from './pid-file.ts'
 import { type AgentSystem, spawnProgram } from './program.ts'
+import { sbdRuns } from './sbd.ts'
 import { writeTools } from './tool-folder.ts'
 import { installedTools } from './tools.ts'
 
@@ -19,6 +20,7 @@ export const realAgents: AgentSystem = {
   openInFlight,
   installedTools,
   writeTools,
+  sbdRuns,
   alertAccount: () => (process.geteuid?.() === 0 ? clusterAccount() : undefined),
   unitFolder: '/run/systemd/system',
 }

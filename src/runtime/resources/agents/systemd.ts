@@ -7,21 +7,23 @@ import { notInstalled, resultOf, unimplemented } from './results.ts'
 
 /** The exit code of `systemctl` for an unknown unit. */
 const noSuchUnit = 5
+const ownUnit = 'muster.service'
 
 /**
  * Recovery is the cluster's decision: a unit that systemd restarts hides its failures, and may come back after the cluster has
- * started it elsewhere. So a service has an override from before its start until it has stopped.
+ * started it elsewhere. The order of stops at a reboot is the cluster's too. So a unit has an override from before its start until it
+ * has stopped.
  */
 export async function runSystemd(operation: Operation, paths: AgentPaths, control: RunControl): Promise<ActionResult> {
   const { type, task, timeout } = operation
   if (!/^[\w:.@\\][\w:.@\\-]*$/.test(type)) return notInstalled(`'${type}' is not a valid systemd unit name`)
   const override = overrideOf(type, control.system.unitFolder)
   const reload = () => systemctl(['daemon-reload'], paths, control)
-  if (override && task === 'start' && written(override, control)) {
+  if (override && task === 'start' && written(override, type, control)) {
     const outcome = await reload()
     if (outcome.kind !== 'exited') return resultOf(outcome, task, timeout, () => codes.generic)
   }
-  const ended = await runUnit(operation, paths, control)
+  const ended = await runUnit(operation, paths, control, override !== undefined && existsSync(override))
   if (override && task === 'stop' && ended.code === codes.ok && removed(override)) await reload()
   return ended
 }
@@ -30,21 +32,29 @@ function systemctl(args: readonly string[], paths: AgentPaths, control: RunContr
   return runProgram({ file: 'systemctl', args, env: { PATH: paths.path, LC_ALL: 'C' } }, control)
 }
 
-/** The path of the unit's override. Undefined for units that are not services, and on machines that do not run systemd. */
+function isService(unit: string): boolean {
+  return !/\.(?:socket|(?:auto)?mount|timer|path|target|swap|slice|scope|device)$/.test(unit)
+}
+
+/** The path of the unit's override. Undefined on machines that do not run systemd. */
 function overrideOf(unit: string, unitFolder: string | undefined): string | undefined {
-  if (/\.(?:socket|(?:auto)?mount|timer|path|target|swap|slice|scope|device)$/.test(unit)) return undefined
   if (unitFolder === undefined || !existsSync(unitFolder)) return undefined
-  return path.join(unitFolder, `${unit.replace(/\.service$/, '')}.service.d`, '50-muster.conf')
+  return path.join(
+    unitFolder,
+    isService(unit) ? `${unit.replace(/\.service$/, '')}.service.d` : `${unit}.d`,
+    '50-muster.conf',
+  )
 }
 
 /** A node that is not root may be allowed to start units, but not to override them. */
-function written(override: string, { warn }: RunControl): boolean {
+function written(override: string, unit: string, { warn }: RunControl): boolean {
   try {
     mkdirSync(path.dirname(override), { recursive: true })
-    writeFileSync(override, '[Service]\nRestart=no\n', { mode: 0o644 })
+    const text = `[Unit]\nBefore=${ownUnit}\n${isService(unit) ? '[Service]\nRestart=no\n' : ''}`
+    writeFileSync(override, text, { mode: 0o644 })
     return true
   } catch (error) {
-    warn?.(`cannot turn off restarts by systemd: ${(error as Error).message}`)
+    warn?.(`cannot turn off restarts by systemd, or order the unit's stop: ${(error as Error).message}`)
     return false
   }
 }
@@ -64,12 +74,13 @@ async function runUnit(
   { type, task, timeout }: Operation,
   paths: AgentPaths,
   control: RunControl,
+  isOrdered: boolean,
 ): Promise<ActionResult> {
   const call = (verb: string) => systemctl([verb, type], paths, control)
   const ended = (outcome: Outcome) => resultOf(outcome, task, timeout, code => (code === 0 ? codes.ok : codes.generic))
 
   if (task === 'start' || task === 'stop') {
-    const outcome = await call(task)
+    const outcome = await (isOrdered ? unblocking(call(task), [task, type], paths, control) : call(task))
     if (outcome.kind === 'exited' && outcome.code === noSuchUnit)
       return task === 'stop'
         ? { status: statuses.done, code: codes.ok }
@@ -86,6 +97,27 @@ async function runUnit(
     const changing = ['activating', 'deactivating', 'maintenance'].includes(state)
     if (!changing && !(task === 'stop' && active)) return settled(task, type, state, active)
     await pause(Math.min(ms, control.until - control.system.clock.now()), control)
+  }
+}
+
+/**
+ * While systemd stops the node, `Before=` makes the unit's job wait for the node, which waits for that job. Such a job is told to ignore
+ * the order. Any other keeps systemd's order among the units that depend on each other.
+ */
+async function unblocking(
+  job: Promise<Outcome>,
+  args: readonly string[],
+  paths: AgentPaths,
+  control: RunControl,
+): Promise<Outcome> {
+  const over = new AbortController()
+  void job.then(() => over.abort())
+  for (let ms = 250; ; ms = Math.min(2_000, ms * 2)) {
+    await pause(ms, { ...control, signal: over.signal })
+    if (over.signal.aborted) return job
+    const own = await systemctl(['show', '--value', '--property=Job', ownUnit], paths, control)
+    if (own.kind !== 'exited' || !/^\d+/.test(own.output) || over.signal.aborted) continue
+    await systemctl([...args, '--no-block', '--job-mode=ignore-dependencies'], paths, control)
   }
 }
 

@@ -1,4 +1,4 @@
-import { accessSync, constants, renameSync } from 'node:fs'
+import { accessSync, constants, lstatSync, readFileSync, renameSync } from 'node:fs'
 import path from 'node:path'
 import { makeTrustedFolder, writeNewFile } from '../../../os/trust.ts'
 import { toolNames, versionText } from '../../protocol/tool-requests.ts'
@@ -28,6 +28,13 @@ export function writeScript(file: string, code: string, mode = 0o700): void {
   renameSync(`${file}.new`, file)
   // Fails on a file system that is mounted with noexec.
   accessSync(file, constants.X_OK)
+}
+
+export const wrapperMark = '# Written by muster tools --install. muster tools --remove restores the original.'
+
+export function isWrapper(file: string): boolean {
+  const found = lstatSync(file, { throwIfNoEntry: false })
+  return found?.isFile() === true && found.size < 65_536 && readFileSync(file, 'latin1').includes(`\n${wrapperMark}\n`)
 }
 
 export function quoted(word: string): string {

@@ -37,7 +37,7 @@ export function dispatching({ cluster, sendSignal, log }: ResourceContext): List
     },
     GraceExpired: signal => {
       const names = (signal as GraceExpired).satellites.items.map(id => nameIn(cluster(), id))
-      log('resource', `satellite-grace has ended without a report from ${abridgedList(names)}`)
+      log('resource', `satellite-grace has ended without a report from ${abridgedList(names)}`, 'warning')
     },
   }
   return { handlerFor: kind => signalHandlers[kind] }

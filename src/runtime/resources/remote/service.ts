@@ -7,6 +7,7 @@ import type { Assembly } from '../../daemon/daemon.ts'
 import type { Service } from '../../daemon/service.ts'
 import { combineListeners } from '../../groups/listeners.ts'
 import type { Host } from '../../host/host.ts'
+import { severityOfAgentLine } from '../agents/agent-log.ts'
 import type { AgentSystem } from '../agents/program.ts'
 import { createExecutor, type Executor } from '../agents/run.ts'
 import { realAgents } from '../agents/system.ts'
@@ -39,7 +40,7 @@ export function remoteService(daemon: Assembly, { sendSignal }: Host, options: R
     system,
     state: path.resolve(folder),
     inFlight: path.join(folder, 'in-flight'),
-    log: text => log('agent', text),
+    log: text => log('agent', text, severityOfAgentLine(text)),
   })
   /** By instance: the reason why it must not start, and the instances whose parameters could not be read. */
   const [blocked, unreadable] = [new Map<string, string | undefined>(), new Set<string>()]
@@ -78,8 +79,9 @@ export function remoteService(daemon: Assembly, { sendSignal }: Host, options: R
       released = true
     },
     ShutdownEscalated: () =>
-      log('leaving', 'the cluster has not released this satellite: leaving, so it may be fenced'),
-    FencedAlive: () => log('fencing', 'this satellite was reported as fenced and still runs: leaving the cluster'),
+      log('leaving', 'the cluster has not released this satellite: leaving, so it may be fenced', 'error'),
+    FencedAlive: () =>
+      log('fencing', 'this satellite was reported as fenced and still runs: leaving the cluster', 'error'),
   }
 
   return {

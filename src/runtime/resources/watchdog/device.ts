@@ -8,6 +8,8 @@ export interface WatchdogDevice {
   readonly path: string
   /** Milliseconds. */
   readonly timeout: number
+  /** The requirement that the kernel does not show, if there is one. */
+  readonly unchecked?: string
   readonly arm: () => void
   readonly feed: () => void
   readonly disarm: () => void
@@ -15,6 +17,7 @@ export interface WatchdogDevice {
 
 /** WDIOF_MAGICCLOSE. */
 const magicClose = 0x100
+const magicCloseUnknown = 'is assumed to have magic close, which this kernel does not report: check it with wdctl'
 
 /** A Linux watchdog device, not yet opened, since that starts it. Throws if it is unfit for fencing. */
 export function watchdogDevice(file: string, sysfs = '/sys/class/watchdog'): WatchdogDevice {
@@ -26,6 +29,7 @@ export function watchdogDevice(file: string, sysfs = '/sys/class/watchdog'): Wat
   return {
     path: file,
     timeout,
+    ...(!existsSync(path.join(attributes, 'options')) && { unchecked: magicCloseUnknown }),
     arm: () => {
       if (handle !== undefined) return
       if (checkedTimeout(attributes) !== timeout) throw new Error('its timeout has changed: restart this node')

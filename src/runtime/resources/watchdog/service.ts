@@ -7,6 +7,7 @@ import type { MachineConfig } from '../../control/configure.ts'
 import type { Log } from '../../daemon/daemon.ts'
 import type { Service } from '../../daemon/service.ts'
 import type { Host } from '../../host/host.ts'
+import type { Severity } from '../../host/log.ts'
 import type { WatchdogDevice } from './device.ts'
 
 /** The settings of the machine `Watchdog`. `timeout` is the device's, in milliseconds. */
@@ -32,15 +33,15 @@ export function minorityOption({ quorum, nodes }: CorosyncConf): string | undefi
 /** Applies the signals of the machine `Watchdog` to the device. It has no `close`, so any other exit leaves the device armed. */
 export function watchdogService(device: WatchdogDevice, { sendSignal }: Pick<Host, 'sendSignal'>, log: Log): Service {
   let last = ''
-  function report(text: string): void {
-    if (text !== last) log('watchdog', `watchdog ${device.path} ${text}`)
+  function report(text: string, severity: Severity = 'info'): void {
+    if (text !== last) log('watchdog', `watchdog ${device.path} ${text}`, severity)
     last = text
   }
   const trying = (what: string, act: () => void) => (): void => {
     try {
       act()
     } catch (error) {
-      report(`cannot be ${what}: ${(error as Error).message}`)
+      report(`cannot be ${what}: ${(error as Error).message}`, 'error')
     }
   }
   const timeout = `${device.timeout / 1000} s`
@@ -48,6 +49,7 @@ export function watchdogService(device: WatchdogDevice, { sendSignal }: Pick<Hos
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     ArmWatchdog: trying('armed', () => {
       device.arm()
+      if (last === '' && device.unchecked) report(device.unchecked, 'warning')
       report(armed)
       sendSignal(rec({ kind: 'WatchdogArmed' }))
     }),
@@ -61,7 +63,7 @@ export function watchdogService(device: WatchdogDevice, { sendSignal }: Pick<Hos
     }),
     WatchdogStarved: signal => {
       const why = (signal as WatchdogStarved).fenced ? 'this node is to be fenced' : 'no majority of the nodes answers'
-      report(`resets this machine within ${timeout}: ${why}`)
+      report(`resets this machine within ${timeout}: ${why}`, 'error')
     },
   }
   return { handlerFor: kind => signalHandlers[kind] }

@@ -233,7 +233,11 @@ export class Handle {
         break
       case 'LinkUp':
       case 'LinkDown':
-        log(output.kind, `${pathName(output.path)} is ${output.kind === 'LinkUp' ? 'up' : 'down'}`)
+        log(
+          output.kind,
+          `${pathName(output.path)} is ${output.kind === 'LinkUp' ? 'up' : 'down'}`,
+          output.kind === 'LinkUp' ? 'info' : 'warning',
+        )
         break
       case 'MtuChanged':
         this.#lastMtu.set(pathName(output.path), output.bytes)

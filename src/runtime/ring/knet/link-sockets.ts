@@ -28,6 +28,7 @@ export async function bindLinks(
     log(
       'link',
       `socket buffers hold only ${granted} bytes, so bursts are lost and retransmitted: set net.core.rmem_max to ${bufferBytes}`,
+      'warning',
     )
   return endpoints
 }

@@ -5,6 +5,7 @@ import type { NodeId } from '../../../core/machine.ts'
 import { mapOf, rec, type Value } from '../../../core/value.ts'
 import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
 import type { KnetConf, LinkConf } from '../../../formats/knet-options.ts'
+import type { Log } from '../../host/log.ts'
 import { resolveAddresses } from '../resolve.ts'
 
 /** `KnetConf`, with host names looked up. */
@@ -26,7 +27,7 @@ export function usableKnet({ knet }: CorosyncConf): KnetConf | undefined {
   return knet && whyNotKnet(knet) === undefined ? knet : undefined
 }
 
-export type Log = (event: string, text: string) => void
+export type { Log }
 
 /** Returns a predicate for the links that a node can start without: all but the first. */
 export function optionalLinks({ links }: KnetConf | KnetSettings): (link: number) => boolean {
@@ -47,7 +48,7 @@ export async function forEachLink<Link extends { readonly link: number }, Made>(
     } catch (error) {
       const { message } = error as Error
       if (!optional(one.link)) throw new Error(`link ${one.link}: ${message}`, { cause: error })
-      log('link', `link ${one.link} is not used: ${message}`)
+      log('link', `link ${one.link} is not used: ${message}`, 'warning')
     }
   return made
 }
