@@ -239,6 +239,7 @@ describe('tidy', () => {
       'conformance/lab/hosts/observer.ts',
       'conformance/suites/listeners/load.ts',
       'src/editor/build-vsix.ts',
+      'src/project/build-deb.ts',
       'src/runtime/resources/agents/trial.ts',
       'src/runtime/pacemaker-tools/wrapper.ts',
       'src/runtime/resources/agents/fence-muster.ts',

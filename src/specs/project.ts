@@ -9,6 +9,10 @@ export function packageRoot(): string {
   return path.basename(up) === 'dist' ? path.dirname(up) : up
 }
 
+export function packageVersion(): string {
+  return JSON.parse(readFileSync(path.join(packageRoot(), 'package.json'), 'utf8')).version
+}
+
 /** Muster's own specs. Checks of corosync, Pacemaker and booth always use these, even inside a project. */
 export function shippedFolder(): string {
   return path.join(packageRoot(), 'spec')

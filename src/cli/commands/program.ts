@@ -1,4 +1,5 @@
 import { Command } from 'commander'
+import { packageVersion } from '../../specs/project.ts'
 import { check } from './check.ts'
 import { cluster, node, satellite } from './daemons.ts'
 import { conform, show } from './incidents.ts'
@@ -39,7 +40,7 @@ export const verbs: Readonly<Record<string, readonly Verb[]>> = {
 export function program(): Command {
   const muster = new Command('muster')
     .description('High-availability cluster protocols: model-check them, run them, and check their traces.')
-    .version('0.1.0')
+    .version(packageVersion())
     .exitOverride()
     .showHelpAfterError('(muster --help lists the commands)')
     .addHelpText('after', '\nmuster COMMAND --help shows its options and examples.')

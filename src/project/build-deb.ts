@@ -1,0 +1,11 @@
+import path from 'node:path'
+import { packageRoot } from '../specs/project.ts'
+import { buildDeb } from './deb.ts'
+
+// `npm run deb`.
+try {
+  process.stdout.write(`wrote ${buildDeb(path.join(packageRoot(), 'dist'))}\n`)
+} catch (error) {
+  process.stderr.write(`cannot build the Debian package: ${(error as Error).message}\n`)
+  process.exitCode = 1
+}

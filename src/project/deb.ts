@@ -1,0 +1,89 @@
+import { execFileSync } from 'node:child_process'
+import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { packageRoot } from '../specs/project.ts'
+import { manifest, packed } from './pack.ts'
+
+const home = 'usr/lib/muster-ha'
+
+/** Builds a Debian package of this checkout, with its dependencies and the Node.js that runs this. Returns the file. */
+export function buildDeb(folder: string, version: string = manifest().version): string {
+  if (Object.entries(process.config.variables).some(([name, on]) => name.startsWith('node_shared') && on === true))
+    throw new Error('this Node.js needs shared libraries of its distribution: use a build from nodejs.org')
+  const architecture = run('dpkg', '--print-architecture')
+  const root = mkdtempSync(path.join(tmpdir(), 'muster-deb-'))
+  try {
+    addProgram(path.join(root, home))
+    addSystemFiles(root)
+    const kilobytes = Number.parseInt(run('du', '-sk', root), 10)
+    write(path.join(root, 'DEBIAN/control'), control(version, architecture, kilobytes))
+    run('chmod', '-R', 'u+w,go-w,a+rX', root)
+    const file = path.join(folder, `muster-ha_${version}_${architecture}.deb`)
+    run('dpkg-deb', '--root-owner-group', '-Zgzip', '-z6', '--build', root, file)
+    return file
+  } finally {
+    rmSync(root, { recursive: true })
+  }
+}
+
+function addProgram(to: string): void {
+  mkdirSync(to, { recursive: true })
+  execFileSync('tar', ['-xz', '--strip-components=1', '-C', to], { input: packed() })
+  const lock = JSON.parse(readFileSync(path.join(packageRoot(), 'package-lock.json'), 'utf8'))
+  for (const [module, { dev }] of Object.entries<{ readonly dev?: true }>(lock.packages)) {
+    const from = path.join(packageRoot(), module)
+    // The binaries of other platforms are listed, and not installed.
+    if (module !== '' && !dev && existsSync(from))
+      cpSync(from, path.join(to, module), { recursive: true, dereference: true })
+  }
+  cpSync(process.execPath, path.join(to, 'node'))
+  // Without koffi, a node has neither real-time priority nor corosync's client libraries.
+  execFileSync(process.execPath, ['-e', "require('koffi')"], { cwd: to, stdio: 'pipe' })
+}
+
+function addSystemFiles(root: string): void {
+  const source = (name: string): string => readFileSync(path.join(packageRoot(), 'src/install', name), 'utf8')
+  write(path.join(root, 'usr/bin/muster'), `#!/bin/sh\nexec /${home}/node /${home}/dist/src/cli/main.js "$@"\n`, 0o755)
+  for (const unit of ['muster.service', 'muster-ticket.service'])
+    write(path.join(root, 'lib/systemd/system', unit), source(unit))
+  for (const script of ['postinst', 'prerm', 'postrm'])
+    write(path.join(root, 'DEBIAN', script), source(`debian/${script}`), 0o755)
+  const licences = [path.join(packageRoot(), 'LICENSE'), licenceOfNode()].map(file => readFileSync(file, 'utf8'))
+  const modules = `The modules in /${home}/node_modules have their own licences, in their folders.\n`
+  write(path.join(root, 'usr/share/doc/muster-ha/copyright'), [modules, ...licences].join('\n'))
+  mkdirSync(path.join(root, 'etc/muster'), { recursive: true })
+}
+
+function licenceOfNode(): string {
+  const places = ['../../LICENSE', '../../share/doc/nodejs/copyright', '../../share/doc/node/LICENSE']
+  const found = places.map(one => path.join(process.execPath, one)).find(existsSync)
+  if (found === undefined) throw new Error(`the licence of ${process.execPath} is not installed with it`)
+  return found
+}
+
+function control(version: string, architecture: string, kilobytes: number): string {
+  return `Package: muster-ha
+Version: ${version}
+Architecture: ${architecture}
+Maintainer: ${process.env.DEBFULLNAME ?? 'Muster'} <${process.env.DEBEMAIL ?? 'root@localhost'}>
+Installed-Size: ${kilobytes}
+Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6, systemd
+Recommends: resource-agents, fence-agents
+Section: admin
+Priority: optional
+Description: high-availability cluster node
+ Membership, quorum, resources and fencing in one daemon, which reads
+ corosync.conf and Pacemaker's CIB. It includes Node.js ${process.versions.node}.
+`
+}
+
+function write(file: string, text: string, mode = 0o644): void {
+  mkdirSync(path.dirname(file), { recursive: true })
+  writeFileSync(file, text)
+  chmodSync(file, mode)
+}
+
+function run(program: string, ...args: readonly string[]): string {
+  return execFileSync(program, args, { encoding: 'utf8', stdio: 'pipe' }).trim()
+}
