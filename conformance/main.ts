@@ -4,7 +4,7 @@ import { run, suites } from './suites/run.ts'
 
 const command = new Command('conformance')
   .description(`Compares Muster with other programs and with recorded runs. Suites: ${Object.keys(suites).join(', ')}.`)
-  .argument('[suites...]', 'suites to run (default: all)')
+  .argument('[suites...]', 'suites to run (default: all but guests)')
   .option('--corpus <dir>', 'recorded scenarios (default: MUSTER_CORPUS, or ../shared/corpus)')
   .option('--daemons', 'only suites that run daemons and mostly wait')
   .option('--no-daemons', 'only the others, which compute')

@@ -16,6 +16,7 @@ import { corosyncIpc } from './corosync-ipc/suite.ts'
 import { explain } from './explain/suite.ts'
 import { failovers, failoversLive } from './failovers/suite.ts'
 import { findings } from './findings/suite.ts'
+import { guests } from './guests/suite.ts'
 import { installed } from './installed/suite.ts'
 import { listenersLive } from './listeners/suite.ts'
 import { knetLive } from './live/knet-suite.ts'
@@ -98,6 +99,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   oracle,
   agents,
   installed,
+  guests,
   'corosync-ipc': corosyncIpc,
   listeners: listenersLive,
   runtime,
@@ -120,9 +122,13 @@ const daemons = [
   'failovers-live',
   'agents',
   'installed',
+  'guests',
   'corosync-ipc',
   'listeners',
 ]
+
+/** These suites build a machine image, and run only when they are named. */
+const byNameOnly = ['guests']
 
 export interface Options {
   readonly corpus?: string
@@ -153,7 +159,7 @@ export async function run(names: readonly string[], options: Options): Promise<n
   }
   const chosen = Object.keys(suites).filter(
     name =>
-      (names.length === 0 || names.includes(name)) &&
+      (names.length === 0 ? !byNameOnly.includes(name) : names.includes(name)) &&
       (options.daemons === undefined || options.daemons === daemons.includes(name)),
   )
   const results = (await resultsOf(chosen, { corpus })).map(one => failingIfRequired(one, options.maySkip))

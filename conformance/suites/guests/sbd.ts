@@ -1,0 +1,74 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Guests } from '../../lab/guests/lab.ts'
+import { cib, configure, journalOf, primitive, type Scenario } from './scenario.ts'
+
+const settings = `SBD_DEVICE=/dev/sbd
+SBD_PACEMAKER=no
+SBD_SYNC_RESOURCE_STARTUP=no
+SBD_WATCHDOG_DEV=/dev/watchdog1
+SBD_MOVE_TO_ROOT_CGROUP=no
+`
+const dropIn = '/etc/systemd/system/muster.service.d/sbd.conf'
+const running = 'cat /run/lab-agent.cheap'
+
+/** The resource starts on g1. `msgwait` is longer than the default timeout of `fence_sbd`. */
+async function start(lab: Guests, device: string): Promise<void> {
+  await lab.write('/etc/default/sbd', settings)
+  await lab.write('/etc/modprobe.d/softdog.conf', 'options softdog nowayout=0 soft_panic=1\n')
+  await lab.write('/etc/modules-load.d/softdog.conf', 'softdog\n')
+  await lab.on(1, 'sbd -d /dev/sbd -1 15 -4 35 create')
+  await lab.each(`modprobe softdog; install -D -m 644 /usr/lib/muster-ha/src/install/sbd-drop-in.conf ${dropIn}`)
+  const prefer = '<rsc_location id="prefer" rsc="cheap" node="g1" score="1000"/>'
+  await configure(lab, cib([device, primitive('cheap', 'ocf:lab:Cheap')], [prefer]))
+  await lab.each('systemctl start muster')
+  await lab.prints(1, running, /^policy/)
+}
+
+/** By the console of g1, the resource starts elsewhere only after the reset. Then g1 returns, and gets it back. */
+async function resetFirst(lab: Guests, fault: () => Promise<unknown>, reset: RegExp): Promise<void> {
+  const before = lab.read('1/console').length
+  await fault()
+  let wasReset = false
+  await lab.until('the resource starts on g2 or g3', async () => {
+    wasReset = reset.test(lab.read('1/console').slice(before))
+    return (await lab.each(`${running} || true`, [2, 3])).some(one => one.startsWith('policy'))
+  })
+  lab.expect(`before that, the console of g1 shows ${reset}`, wasReset)
+  await lab.act('off', 1)
+  await lab.act('heal')
+  await lab.act('boot', 1)
+  await lab.prints(1, running, /^policy/)
+}
+
+const byMessage = /Restarting system|sysrq: Resetting/
+
+async function faults(lab: Guests): Promise<undefined> {
+  await start(lab, primitive('sbd', 'stonith:fence_sbd', { devices: '/dev/sbd' }))
+  await resetFirst(lab, () => lab.act('cut', 1), byMessage)
+  const freeze = 'kill -STOP $(systemctl show --value -p MainPID muster) $(pgrep -x sbd)'
+  await resetFirst(lab, () => lab.on(1, freeze), /softdog: Initiating panic/)
+
+  // The others restart while g1 is off. They still know that it ran sbd.
+  await lab.act('off', 1, 2, 3)
+  await lab.act('boot', 2, 3)
+  await lab.prints(2, `${journalOf()} -b`, /g1 is fenced|has fenced g1/)
+}
+
+/** The slot of g1 stays on the disk when it runs without sbd, so `fence_sbd` itself would succeed. */
+async function withoutDaemon(lab: Guests): Promise<undefined> {
+  await start(lab, primitive('sbd', 'stonith:external/sbd'))
+  await resetFirst(lab, () => lab.on(1, 'kill -STOP $(systemctl show --value -p MainPID muster)'), byMessage)
+  await lab.on(1, 'kill $(cat /run/sbd.pid)')
+  await lab.prints(1, 'systemctl is-active muster', /^inactive/)
+  await lab.on(1, `rm ${dropIn}; systemctl daemon-reload; systemctl start muster`)
+  await lab.prints(1, running, /^policy/)
+  await lab.act('cut', 1)
+  await lab.prints(2, journalOf(), /sbd could not fence g1: it ran no sbd.*Fencing of g1 failed/s)
+  await sleep(60_000)
+  await lab.each('test ! -e /run/lab-agent.cheap; sbd -d /dev/sbd list | grep -P "g1\\tclear"', [2, 3])
+}
+
+export const sbdScenarios: readonly Scenario[] = [
+  { name: 'sbd', guests: 3, run: faults },
+  { name: 'sbd_not_running', guests: 3, run: withoutDaemon },
+]
