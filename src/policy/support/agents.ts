@@ -20,7 +20,7 @@ const providers = named('heartbeat pacemaker')
 
 /** Agents that need more than the tools which Muster gives them. */
 const unserved: readonly (readonly [agents: ReadonlySet<string>, why: string])[] = [
-  [named('o2cb clvm'), 'needs a daemon that is not tested with Muster: use controld and lvmlockd'],
+  [named('o2cb'), "needs ocfs2_controld, a client of Pacemaker's daemons"],
   [named('pingd'), 'needs the pingd daemon: use ocf:pacemaker:ping'],
   [named('ClusterMon'), 'needs crm_mon as a daemon, which Muster does not provide'],
   [named('azure-events azure-events-az'), 'needs crm_simulate, which Muster does not provide'],
