@@ -89,8 +89,8 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  * again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
  * result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
  * - An operator refreshes an unmanaged resource whose parameters have changed only after restarting it by hand (see `cluster/cleanup`).
- * - A state folder is not replaced by an older copy while the node's resources run. The copy may record parameters that have changed
- * since, and the resource is then restarted.
+ * - A state folder is not lost or replaced by an older copy while the node's resources run. The node may then not know their
+ * parameters, and restart them.
  * - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
  */
 

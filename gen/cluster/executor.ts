@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'bd0612fc5467cdeeaf182dc0447e12d4d76951edc24e503f076124c327d2f413',
+  hash: 'f5f735a1a44cc9839d439c22c949fbfd866556cc5c79aeb33c0c470bf02e8b84',
   config: settings.fields,
   phases: [],
   state: rules.state,

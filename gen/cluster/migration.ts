@@ -33,6 +33,7 @@ import {
   mayRun,
   nodeHistoryOf,
   outcomesOf,
+  sameResource,
   showsFailure,
   valueOne,
   withOutcomes,
@@ -78,7 +79,7 @@ const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:246)
+ * (spec/cluster/migration.mu:255)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -316,21 +317,29 @@ export function isArriving(work: Work_, host: number, probe: Job): boolean {
 }
 
 /**
- * The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
- * paused. (spec/cluster/migration.mu:156)
+ * The steps that continue a migration after one of its halves has succeeded: `migrate_from`, and then the stop on the source. They run even
+ * after an abort, which must not leave the resource paused. Until that stop, the scheduler would neither migrate nor reload it.
+ * (spec/cluster/migration.mu:156)
  */
-export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
+export function continuations(steps: SortedMap<number, Step>, job: Job, source: number | null): SortedSet<number> {
   return setOf<number>(
-    pairs(steps).filter(([id, s]) => taskOf(s) === 'migrate_from' && concerns(s, setOf<string>([job.name]))).map(
-      ([id, s]) => id
-    ),
+    pairs(steps).filter(
+      ([id, s]) => given(
+        s.deed,
+        it =>
+          it.kind === 'Runs'
+            ? job.task === 'migrate_to' && it.job.task === 'migrate_from' && it.job.name === job.name ||
+                job.task === 'migrate_from' && it.job.task === 'stop' && sameResource(it.job, job) && it.host === source
+            : false,
+      )
+    ).map(([id, s]) => id),
   )
 }
 
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:162)
+ * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:171)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -353,12 +362,12 @@ export function withSafeMigrations(cib: Cib): Cib {
  * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
  * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
  * copy. If the guest did arrive there, the probes for a resource in doubt find it.
- * (spec/cluster/migration.mu:175)
+ * (spec/cluster/migration.mu:184)
  */
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '177:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '186:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -375,8 +384,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '187:39'), alter(own, { histories })),
-          '187:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '196:39'), alter(own, { histories })),
+          '196:7',
         ),
       })
     }
@@ -384,7 +393,7 @@ export function withoutOldRoutes(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/migration.mu:191 */
+/** spec/cluster/migration.mu:200 */
 export function hasOldRoute(history: History, cib: Cib): boolean {
   return history.outcomes.items.some(
     o => o.latest &&
@@ -397,7 +406,7 @@ export function hasOldRoute(history: History, cib: Cib): boolean {
   )
 }
 
-/** spec/cluster/migration.mu:199 */
+/** spec/cluster/migration.mu:208 */
 export function endsInMigration(history: History): boolean {
   const o = lastAction(history.outcomes)
   if (o !== null) return o.task === 'migrate_to' || o.task === 'migrate_from' && showsFailure(o)
@@ -406,7 +415,7 @@ export function endsInMigration(history: History): boolean {
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:205)
+ * (spec/cluster/migration.mu:214)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
@@ -425,21 +434,21 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
 /**
  * The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
  * restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
- * (spec/cluster/migration.mu:219)
+ * (spec/cluster/migration.mu:228)
  */
 export function deadlockedMigrations(transition: Transition): SortedSet<string> {
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '224:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '233:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '222:20').resource ?? 0, '222:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '231:20').resource ?? 0, '231:5').name),
   )
 }
 
 /**
  * Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
- * (spec/cluster/migration.mu:229)
+ * (spec/cluster/migration.mu:238)
  */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
   const transition = runScheduler(cib)
@@ -447,7 +456,7 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
   return size(barred) === 0 ? transition : runScheduler(withoutMigrationOf(cib, barred))
 }
 
-/** spec/cluster/migration.mu:235 */
+/** spec/cluster/migration.mu:244 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -462,26 +471,26 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:249) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:258) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '251:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '260:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:255 */
+/** spec/cluster/migration.mu:264 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '257:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '258:24').place ?? 0, '258:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '266:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '267:24').place ?? 0, '267:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:262)
+ * (spec/cluster/migration.mu:271)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const old = cib.nodes.items.some(

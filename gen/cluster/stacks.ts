@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '56ea522d26525955f9ed94e7eaf304be080a3559504ec621bdaeacaacf329b2c',
+  hash: 'e5e06954d1dc066c44e3f5e6ff6e9445baaf4660d7b7af9c964b4ae13404ec0e',
   config: settings.fields,
   phases: [],
   state: rules.state,

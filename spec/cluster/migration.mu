@@ -11,7 +11,7 @@
 /// `cluster/agent-calls`). `MigrationRedefined` checks that.
 
 use cluster/outcomes: Job, NodeHistory, isObsolete, lastAction, showsFailure, mayRun, outcomesOf,
-  withOutdatedParameters, nodeHistoryOf, valueOne, withOutcomes
+  withOutdatedParameters, nodeHistoryOf, sameResource, valueOne, withOutcomes
 use cluster/recovery: lineage
 use cluster/steps: Step, hostOf, jobOf, probedResource, runScheduler, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
@@ -151,10 +151,19 @@ fn isArriving(work: SchedulerState, host: int, probe: Job): bool =
       and r.assignedNode == Some(host)
       and r.migration != None
 
-/// The `migrate_from` steps that follow a successful `migrate_to`. They run even after an abort, which must not leave the resource
-/// paused.
-fn arrivals(steps: map<int, Step>, job: Job): set<int> =
-  { id for id, s in steps where taskOf(s) == "migrate_from" and concerns(s, { job.name }) }
+/// The steps that continue a migration after one of its halves has succeeded: `migrate_from`, and then the stop on the source. They run even
+/// after an abort, which must not leave the resource paused. Until that stop, the scheduler would neither migrate nor reload it.
+fn continuations(steps: map<int, Step>, job: Job, source: int?): set<int> =
+  {
+    id
+    for id, s in steps
+    where match s.command {
+      RunOperation(h, other) =>
+        job.task == "migrate_to" and other.task == "migrate_from" and other.name == job.name
+          or job.task == "migrate_from" and other.task == "stop" and sameResource(other, job) and Some(h) == source
+      _ => false
+    }
+  }
 
 /// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
 /// partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not

@@ -3,7 +3,7 @@
 /// `fence_sbd` succeeds `msgwait` after it has written the message, whether or not a daemon was there to read it. So each node announces
 /// a running sbd in a transient attribute, and the others remember the last announcement beyond that node's loss and their own restarts.
 ///
-/// This assumes that `msgwait` exceeds the timeout of the target's watchdog, and that no operator ends sbd cleanly on a node that is
+/// This assumes that `msgwait` is long enough (see `cluster/models/sbd`), and that no operator ends sbd cleanly on a node that is
 /// cut off, or in the last seconds before. An sbd that hangs or dies lets the watchdog expire.
 
 /// The nodes that ran sbd when they were last seen. `announced` has an entry for each member.

@@ -5,11 +5,7 @@ import type { Outcome } from './outcome.ts'
 const refusals: Readonly<Record<string, readonly RegExp[]>> = {
   '06': [/^st-null: the Linux-HA plugin null is not supported/],
   '11': [/refers to res_haproxy_1, which is not configured/],
-  '18': [/^clvmd: ocf:heartbeat:clvm needs /],
 }
-
-/** A case that is refused for one of these storage agents is reported as left out. */
-const storage = /external\/sbd is not|ocf:suse:SAPHana|ocf:pacemaker:controld|ocf:linbit:drbd/
 
 /** Checks that a node accepts a published configuration, or names exactly the expected reasons. */
 export function checkAdmission(file: string, text: string): Outcome {
@@ -18,13 +14,12 @@ export function checkAdmission(file: string, text: string): Outcome {
   const expected = refusals[file.slice(0, 2)] ?? []
   const unexpected = errors.filter(message => !expected.some(one => one.test(message)))
   const lines = [
-    ...unexpected.flatMap(message => (storage.test(message) ? [] : [`refused: ${message}`])),
+    ...unexpected.map(message => `refused: ${message}`),
     ...expected.flatMap(one => (errors.some(message => one.test(message)) ? [] : [`does not say ${one}`])),
   ]
   return {
     name,
     looks: 1,
     lines,
-    ...(lines.length === 0 && unexpected.length > 0 && { leftOut: unexpected.join('; ') }),
   }
 }

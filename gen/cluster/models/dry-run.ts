@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '0bf83624ed3c527405d8ac1103fa57981be06f77bcf181c6c8c7f0b1bcaa4f67',
+  hash: 'c0c748a02bdd39cc253df1557432f2190cd8a67d623200d585fffef402a7fc59',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '7d4db77f08bad84c535d58e70f248830848d28597c58400ecd6e12683a6d9cb9',
+  hash: '8dd37b5a6f27aecbd8fcd5d51d8b67e5474877f66ba4e8d12a20feb05265a035',
   config: settings.fields,
   phases: [],
   state: rules.state,

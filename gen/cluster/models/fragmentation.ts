@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '14681402789f46343c7d0a5d9330b5d40f18edcdb82318e8b8dd990979b122bd',
+  hash: 'cee3483d3d5a77d896f7f3a709c4866bad081541f9857082691ab7ff077f8bab',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '0883207ec0d662329a22468d990dca99ebbdc61ffab5d44950b02c5bbd9ab713',
+  hash: '273a44859b64a644c70109a4df5555c756baee4e68d36e126f27eef69453f718',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -115,7 +115,7 @@ export function migrating(given2: Cluster): Cluster {
   })
 }
 
-/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:220) */
+/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:231) */
 export function withNewAgent(given2: Cluster): Cluster {
   let cluster: Cluster = onStandby(given2)
   cluster = alter(cluster, {
@@ -123,15 +123,15 @@ export function withNewAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '222:3'), { type: 'Other' }),
-        '222:3',
+        alter(itemAt(cluster.cib.resources, 0, '233:3'), { type: 'Other' }),
+        '233:3',
       ),
     }),
   })
   return cluster
 }
 
-/** spec/cluster/models/migration.mu:225 */
+/** spec/cluster/models/migration.mu:236 */
 export function onStandby(given2: Cluster): Cluster {
   let cluster: Cluster = given2
   cluster = alter(cluster, {
@@ -139,13 +139,13 @@ export function onStandby(given2: Cluster): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '227:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '238:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['standby', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, 0, '227:91').permanent,
+            itemAt(given2.cib.nodes, 0, '238:91').permanent,
           ),
         }),
-        '227:3',
+        '238:3',
       ),
     }),
   })
@@ -154,11 +154,11 @@ export function onStandby(given2: Cluster): Cluster {
 
 /**
  * The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
- * scheduler reads first. (spec/cluster/models/migration.mu:244)
+ * scheduler reads first. (spec/cluster/models/migration.mu:255)
  */
 export function guestClone(count: number): Cluster {
   const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
-  const guest = itemAt(cib.resources, 0, '246:15')
+  const guest = itemAt(cib.resources, 0, '257:15')
   const meta = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1 })]]))
   const clone = alter(guest, {
     name: 'guests',
@@ -328,7 +328,7 @@ export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'cluster/models/migration',
-  hash: '11377c0baf476f4f678ca6477e426f77dc2b3d5eee5b9c659c4a4af52bbb2ada',
+  hash: 'a7c53fa697d9adc46a8a50123b3c02b6d1eca63a65b45755531dc6bcb3464679',
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
@@ -538,7 +538,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'cluster/models/migration',
-  hash: 'd2c9be5e731e5b834b1dc5382d96def5c32f30db675a895286dd471da0e8d8dd',
+  hash: '2343f52b8f7da234bd2aa81966dacce7138feabf1a393fc140d0b476d28cc087',
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '406fb490658589e8a244ec1433d2e2ecc6ee8bca89f5bddac0407ed537b1b331',
+  hash: 'a4b05c9786d892bc96c68bff72c733b2c293aca46725be50d87e55388d6c33ac',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '95d840c903fefdc4ff741a5e15de1be13be639b1e19d4901a5d62837d7f792b6',
+  hash: '7b4983d9a69247f84ffb35813ffc7a0d9c264fa124fdc217d03327708b8dd6a4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '6561b4861fb99fac992fc499254b16c448c751e6b04bfdfd854241a2ad9b851c',
+  hash: '20358eb962ba5232b6c5edbc7c80b4a194dc3e0a5d14a7889d59fa0453e8481c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '3440c79aad045646504acbb9d822c72a3610d680c4575144f5866558b2f0501e',
+  hash: '4a03bb8df0c33ea8711079e53a4b70994e745c0bcd23a2503c4f24c832dc7778',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '97fed4bc7ee81524253a1a5a75f2d4cb087eeda6450eb03713f10267777d7e7c',
+  hash: 'b4858ba9cb279b80ef48d6c58b766b53f099247e3542a4c25d2c91b7ea88eb33',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '34d0b2a8ef90e4658f029ff1922f229b2e3053ce9c6beb155099c490e9def50b',
+  hash: 'b464675b14d83ce5c5011440e1d8accab16b7b182a959b26b86e9cf556807294',
   config: settings.fields,
   phases: [],
   state: rules.state,

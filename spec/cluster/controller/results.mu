@@ -8,9 +8,9 @@ use cluster/outcomes: Job, AgentResult, historyOf, isNewFailure, mustRecord, sam
 use cluster/agent-calls: foundActive
 use cluster/agent-order: interruptsMonitors
 use cluster/fencer: FencingOver
-use cluster/migration: arrivals, concerns, isReprobe
+use cluster/migration: Route, concerns, continuations, isReprobe
 use cluster/peers: asFenced
-use cluster/steps: StepCommand, hostOf
+use cluster/steps: StepCommand, hostOf, withPredecessors
 use cluster/messages: Announce, FencedAlive, Finished, Drain
 
 part of Controller {
@@ -27,7 +27,9 @@ part of Controller {
         let mine = get(index.flying, command) ?? {}
         let reprobe = exists id in mine: isReprobe(steps[id])
         finish(mine)
-        if mine != {} and not failed(job, ending) { followMigration(job, reprobe) }
+        if mine != {} and not failed(job, ending) {
+          followMigration(job, reprobe, get(routes, min(mine)))
+        }
         // Such a probe has the parameters of the migration, which the CIB may have changed since.
         if reprobe and foundActive(ending.status, ending.code) {
           setHostHistory(h, withOutdatedParameters(hostHistory(h), { job.name }))
@@ -55,10 +57,17 @@ part of Controller {
         _ => false
       }
 
-  /// After a successful operation: protects the second half of a migration from an abort, and removes a resource from `doubted` once
+  /// After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
   /// its migrations or repeated probes are complete.
-  routine followMigration(job: Job, reprobe: bool) {
-    if job.task == "migrate_to" { unabortableSteps := unabortableSteps + arrivals(steps, job) }
+  routine followMigration(job: Job, reprobe: bool, route: Route?) {
+    if route is Some(taken) {
+      let nodes = replica.cluster.cib.nodes
+      let next = continuations(steps, job, first([h for h in indices(nodes) where nodes[h].name == taken.source]))
+      unabortableSteps :=
+        unabortableSteps
+          + next
+          + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }
+    }
     when reprobe or job.task == "migrate_from" else "the result proves nothing about other nodes"
     let names = { job.name }
     when no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))

@@ -190,7 +190,7 @@ model MigrationRedefined of Migration {
   }
   always changeApplied:
     (forall n in members: n.up and n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
-  expect holds, distinct 436_294
+  expect holds, distinct 424_296
 }
 
 /// The source is also cut off, so that the target may have to find the guest by a probe.
@@ -202,7 +202,7 @@ model MigrationRedefinedSourceLost of MigrationRedefined {
   }
   always changeApplied:
     (forall n in members: not n.up or n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
-  expect holds, distinct 790_178
+  expect holds, distinct 694_684
 }
 
 /// The parameters change after a migration that only the source knows of, so only a repeated probe can find the guest.
@@ -214,6 +214,17 @@ model MigrationRedefinedUnseen of MigrationRedefinedSourceLost {
   }
   within changedLater: 3.wishes == [] or 3.Controller.members == { 2, 3 }
   expect holds, distinct 141_072
+}
+
+/// The guest is moved on at any point of its migration. It is never started again.
+model MigrationMovedOn of Migration {
+  world {
+    operator Command(wish in { Standby }) at 1 <= 0
+    operator Evacuate at { 1, 2 } <= 2
+  }
+  always staysLive: forall o in room: o.starts == 1
+  sometimes live: forall o in room: o.guests == { 3 } and o.starts == 1
+  expect holds, distinct 11_877
 }
 
 /// The guest has another agent, and node 1 is in standby.
@@ -263,7 +274,7 @@ model MigrationOfClone of Migration {
   always undisturbed: forall o in room: o.guests != {}
   sometimes live: forall o in room: o.guests == { 1 } and o.starts == 1
   always eventually recovers: (forall o in room: o.guests != {}) and forall n in members: not n.up or n.idle
-  expect holds, distinct 5_977
+  expect holds, distinct 5_821
 }
 
 /// The target's daemon restarts, so its first probe can find the instance before the migration has ended. The scheduler then takes it
@@ -281,5 +292,5 @@ model MigrationOfCloneProbed of MigrationOfClone {
   }
   always undisturbed: true
   within rings: forall o in room: o.highest <= 4
-  expect holds, distinct 23_340
+  expect holds, distinct 23_262
 }

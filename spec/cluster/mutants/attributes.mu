@@ -4,8 +4,8 @@ use cluster/controller: Controller
 use cluster/attributes: Attributes
 use cluster/models/attributes: AttributeDampened, ScoreDuringReform, ScoreFenced, ScoreNotified,
   ScoreNotifiedWithoutTicket, ScoreRestart
-use cluster/models/migration: MigrationNewAgent, MigrationOfClone, MigrationOfCloneProbed, MigrationSourceLost,
-  MigrationRedefined, MigrationRedefinedSourceLost, MigrationRedefinedUnseen, MigrationUnseen
+use cluster/models/migration: MigrationMovedOn, MigrationNewAgent, MigrationOfClone, MigrationOfCloneProbed,
+  MigrationSourceLost, MigrationRedefined, MigrationRedefinedSourceLost, MigrationRedefinedUnseen, MigrationUnseen
 
 /// A peer's request is repeated on the next ring, and reaches the next incarnation.
 mutant ScoreForAnyIncarnation of Attributes on ScoreRestart {
@@ -104,6 +104,12 @@ mutant MigrationTargetStoppedEarly of Controller on MigrationRedefinedSourceLost
 mutant ArrivalTakenForCurrent of Controller on MigrationRedefinedUnseen {
   change `if reprobe and foundActive(` to `if false and foundActive(`
   caught by changeApplied
+}
+
+/// An abort drops the stop on the source, so the scheduler restarts the guest instead of migrating it again.
+mutant AbortLeavesMigrationDangling of Controller on MigrationMovedOn {
+  change `if route is Some(taken) {` to `if route is Some(taken) and job.task == "migrate_to" {`
+  caught by staysLive
 }
 
 /// The target of a partial migration is probed again like any other node.

@@ -1,7 +1,7 @@
 import type { Proposal } from '../../advise/cib/dry-run/dry-run.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { WrongRequest } from '../../policy/wrong-request.ts'
-import { type PlacementChange, placementChanges, placementLines } from '../../report/placement-changes.ts'
+import { type PlacementChange, placementLines } from '../../report/placement-changes.ts'
 import { failedOperationText } from '../../report/resources-text.ts'
 import { Refusal } from '../../runtime/control/control.ts'
 import { defaultWaitMs, quorumAdvice } from '../../runtime/protocol/operator-requests.ts'
@@ -10,7 +10,7 @@ import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, cibIn, liveCib, type NodeRequest, requestTimeoutMs, Unreachable } from '../shared/live.ts'
 import { loadCib } from '../shared/load-cib.ts'
 import { fencedText, watchFencing } from './fenced.ts'
-import { watchRestarts } from './restarted.ts'
+import { watchActions } from './performed.ts'
 
 /** The exit codes. `unmet` means that `--wait` did not see the change take effect, and `nobody` that no node answers. */
 export const codes = { done: 0, refused: 1, inquorate: 2, unmet: 3, misuse: 4, nobody: 4 }
@@ -145,12 +145,12 @@ export async function carryOut(node: Ask, change: Change, options: ChangeOptions
 interface Start {
   readonly before: ResourcesStatus
   readonly fencedSince: () => Promise<readonly string[]>
-  readonly restartedSince: (after: ResourcesStatus) => Promise<readonly PlacementChange[]>
+  readonly changedSince: (after: ResourcesStatus) => Promise<readonly PlacementChange[]>
 }
 
 async function startOf(node: Ask): Promise<Start> {
   const before = await node<ResourcesStatus>({ do: 'resources' })
-  return { before, fencedSince: await watchFencing(node), restartedSince: await watchRestarts(node, before) }
+  return { before, fencedSince: await watchFencing(node), changedSince: await watchActions(node, before) }
 }
 
 interface Outcome {
@@ -163,10 +163,9 @@ interface Outcome {
 async function outcome(
   node: Ask,
   change: Change,
-  { before, fencedSince, restartedSince }: Start,
+  { before, fencedSince, changedSince }: Start,
   timeout: number,
 ): Promise<Outcome> {
-  const placements = ({ resources }: ResourcesStatus) => Object.fromEntries(resources.map(one => [one.name, one]))
   const expectsFencing = (name: string) =>
     change.fences || before.nodes.some(one => one.name === name && one.is === 'unclean')
   const unexpected = (fenced: readonly string[]) => fenced.filter(name => !expectsFencing(name)).map(fencedText)
@@ -176,7 +175,7 @@ async function outcome(
     const fenced = await fencedSince()
     const unmet = [...unexpected(fenced), ...(change.unmet?.(before, after) ?? []), ...newFailures(before, after)]
     return {
-      changes: [...placementChanges(placements(before), placements(after)), ...(await restartedSince(after))],
+      changes: await changedSince(after),
       fenced,
       unmet: [
         ...(after.quorate ? [] : ['this partition has no quorum']),

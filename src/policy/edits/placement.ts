@@ -97,11 +97,11 @@ export function isManual(constraint: Element): boolean {
   return constraint.name === 'rsc_location' && /^cli-(ban|prefer|standby)-/.test(idOf(constraint))
 }
 
-/** Describes a constraint left by a move or ban: `may not run on alpha (cli-ban-web-on-alpha)`. */
-export function manualEffect(constraint: Element): string {
+/** Describes a constraint left by a move or ban: `may not run on alpha (cli-ban-web-on-alpha)`. `now` is in seconds. */
+export function manualEffect(constraint: Element, now = 0): string {
   const { id = '', score = '', role } = { ...within(constraint, 'rule')?.attributes, ...constraint.attributes }
   const end = endOf(constraint)
-  const where = `${nodeOf(constraint) ?? 'one node'}${end === undefined ? '' : ` until ${printInstant(end)}`}`
+  const where = `${nodeOf(constraint) ?? 'one node'}${end === undefined ? '' : ` until ${printInstant(end)}${end <= now ? ', which has passed' : ''}`}`
   if (id.startsWith('cli-prefer') && !score.startsWith('-')) return `prefers ${where} (${id})`
   return `may not ${readRole(role) === promotedRole ? 'be promoted' : 'run'} on ${where} (${id})`
 }

@@ -66,7 +66,7 @@ export const defaultWaitMs = 600_000
 export const fenceVerbs = {
   fence: { node: text('a node name or id', /^.{1,255}$/), action: optional(text('reboot or off', /^(?:reboot|off)$/)) },
   'fence-history': {},
-  'resources-starts': {},
+  'resources-actions': {},
 } satisfies Verbs
 
 /** Follows the refusal of a change in a partition without quorum. */

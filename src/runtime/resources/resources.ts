@@ -10,6 +10,7 @@ import { combineListeners, type Listener } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
 import type { Log } from '../host/log.ts'
 import type { DiskSpace } from '../host/store.ts'
+import { actionCounts } from './action-counts.ts'
 import type { AgentSystem } from './agents/program.ts'
 import { printable } from './agents/results.ts'
 import type { Executor } from './agents/run.ts'
@@ -34,7 +35,6 @@ import { type ClusterRequest, createRequests, type Requests, type RequestsOption
 import { revisionLog } from './revisions.ts'
 import { sbdNodes } from './sbd-nodes.ts'
 import { siteRequests } from './site-requests.ts'
-import { startCounts } from './start-counts.ts'
 import { storageChecks } from './storage.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
@@ -99,7 +99,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const manual = fenceRequests(options, context, requests.order)
   const operator = operatorRequests(options, context, requests)
   const attributes = attributeRequests(options, context)
-  const starts = startCounts(context)
+  const actions = actionCounts(context)
   const sbd = sbdNodes(options.folder, context, {
     setOwn: attributes.setOwn,
     members: () => machineState(node, state(), 'Attributes')?.holders ?? [],
@@ -129,7 +129,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ...attributes.requests,
     ...manual.requests,
     ...operator.requests,
-    'resources-starts': () => ({ starts: starts.list() }) as unknown as Json,
+    'resources-actions': () => ({ actions: actions.list() }) as unknown as Json,
   }
 
   return {
@@ -146,7 +146,7 @@ export function createResources(options: ResourcesOptions): Resources {
       sbd,
       fencing(context, sbd.known),
       manual,
-      starts,
+      actions,
       versionLog(context),
       nodelistLog(text => log('nodelist', text)),
       alerting({

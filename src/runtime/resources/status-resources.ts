@@ -104,7 +104,7 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
       ...unlessEmpty(
         'constraints',
         [known.clone, known.group, name].flatMap(
-          id => (id && manual.get(id)?.map(one => `${id} ${manualEffect(one)}`)) || [],
+          id => (id && manual.get(id)?.map(one => `${id} ${manualEffect(one, cib.now)}`)) || [],
         ),
       ),
       doing: mine.flatMap(({ node, history }) =>

@@ -17,6 +17,12 @@ export function confirm(world: World, machine: Machine, resource: string): void 
   reportCondition(world, machine, resource, rec({ role, hasFailed, definition }))
 }
 
+/** The cluster can no longer know with which parameters the instance runs. */
+export function forgetDefinition(world: World, machine: Machine, resource: string): void {
+  machine.definitions.delete(resource)
+  if (machine.resources.has(resource) && !isDoubted(machine, resource)) confirm(world, machine, resource)
+}
+
 /** The instance has failed. Good monitors can refute the failure of a monitor, but not that of another action. */
 export function doubt(world: World, machine: Machine, resource: string, failed: 'monitor' | 'action'): void {
   const needed = failed === 'monitor' ? confirmingMonitors : Number.POSITIVE_INFINITY

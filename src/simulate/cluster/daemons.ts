@@ -18,7 +18,7 @@ import { nodeCib } from '../../runtime/tickets/node-cib.ts'
 import type { RunHandler } from '../../runtime/tickets/ticket.ts'
 import { controllerMachines, controllerParentMachines } from '../../specs/stacks.ts'
 import { agentsOf } from './agents.ts'
-import { doubt } from './conditions.ts'
+import { doubt, forgetDefinition } from './conditions.ts'
 import { type Connections, createConnections } from './connections.ts'
 import { simulatedReplication } from './replication.ts'
 import { ringOptionsOf } from './ring-options.ts'
@@ -60,7 +60,7 @@ export function supervisor(world: World, spec: Spec): () => void {
     })),
   )
   const satellite: Start = process => {
-    cleanUpPredecessor(process.machine)
+    cleanUpPredecessor(world, process.machine)
     return startSimulatedSatellite(world, spec, connections, process, optionsOf(world, process, new Map()))
   }
   for (const machine of world.satellites) units.push({ machine, unit: 'node', start: satellite })
@@ -180,7 +180,7 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const first = nodeFor(site.conf)
   return process => {
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
-    cleanUpPredecessor(machine)
+    cleanUpPredecessor(world, machine)
     const agents = agentsOf(world, process, options.system.clock)
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
     const node = site.currentConf === site.conf ? first : nodeFor(site.currentConf)
@@ -188,14 +188,15 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   }
 }
 
-function cleanUpPredecessor(machine: Machine): void {
-  dropUnrecordedDefinitions(machine)
+function cleanUpPredecessor(world: World, machine: Machine): void {
+  dropUnrecordedDefinitions(world, machine)
   // A real daemon finds the orphaned agents in its folder `in-flight`.
   for (const orphan of machine.agents) orphan.kill()
 }
 
 /** A new daemon knows how a resource was started only if its predecessor's record has reached the disk. */
-function dropUnrecordedDefinitions({ disk, definitions }: Machine): void {
+function dropUnrecordedDefinitions(world: World, machine: Machine): void {
+  const { disk, definitions } = machine
   const file = `${folders.node}/active-resources.json`
   let names: unknown[] = []
   try {
@@ -203,7 +204,7 @@ function dropUnrecordedDefinitions({ disk, definitions }: Machine): void {
   } catch {
     // The file is missing or truncated.
   }
-  for (const resource of definitions.keys()) if (!names.includes(resource)) definitions.delete(resource)
+  for (const resource of definitions.keys()) if (!names.includes(resource)) forgetDefinition(world, machine, resource)
 }
 
 function boothMember(world: World, spec: Spec, machine: Machine): Start {

@@ -2,7 +2,7 @@ import path from 'node:path'
 import { codes } from '../../runtime/resources/agents/operation.ts'
 import type { Program } from '../../runtime/resources/agents/program.ts'
 import { serialOf } from './cib.ts'
-import { confirm, countGoodMonitor, doubt, isDoubted } from './conditions.ts'
+import { confirm, countGoodMonitor, doubt, forgetDefinition, isDoubted } from './conditions.ts'
 import { attributeAt } from './daemon-state.ts'
 import { isAgentFault, type Kind } from './schedule.ts'
 import { request } from './system.ts'
@@ -163,10 +163,7 @@ function trackDefinition(world: World, machine: Machine, resource: string, actio
   const started = definitions.get(resource) ?? definition
   if (action === 'start') definitions.set(resource, definition)
   // The cluster may take the resource for running with the parameters of this probe from now on.
-  if (action === 'monitor' && started !== definition) {
-    definitions.delete(resource)
-    if (!isDoubted(machine, resource)) confirm(world, machine, resource)
-  }
+  if (action === 'monitor' && started !== definition) forgetDefinition(world, machine, resource)
   if (action !== 'stop' || !resources.has(resource) || started === definition) return
   const text = `${resource} on ${name} was started as in change ${started} and is stopped as in ${definition}`
   violate(world, 'stoppedAsStarted', text)

@@ -66,7 +66,9 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
   const before = settled(live, {}, now)
   const after = settled(
     withTransient(
-      proposal.cib ? withReloads(withLiveStatus(proposal.cib, live), new Set(proposal.reloads)) : live,
+      proposal.cib
+        ? withReloads(withLiveStatus(proposal.cib, live), new Set(proposal.reloads))
+        : withoutLocks(live, proposal),
       proposal,
     ),
     proposal,
@@ -87,6 +89,9 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
     ],
     changes: changesOf(present, resources, deeds, subject).filter(one => !kept.includes(one.resource)),
     warnings: [
+      ...(hasPendingAction(live)
+        ? ['Actions are in progress, so this may be wrong. Wait with: muster resources --wait']
+        : []),
       ...warningsOf(after).filter(one => !known.includes(one) || scene.finish.kind !== 'Rests'),
       ...interim.map(
         one => `${one.resource} would be ${one.promoted ? 'promoted' : 'started'} on ${one.node} for a moment.`,
@@ -100,6 +105,25 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
     resources,
     ...exposureOf(before, after, over),
   }
+}
+
+function hasPendingAction({ name, attributes, children }: Element): boolean {
+  if (name === 'lrm_rsc_op') return attributes['op-status'] === '-1' && attributes.interval === '0'
+  return name !== 'configuration' && children.some(hasPendingAction)
+}
+
+/** A cleanup that names a node ends the shutdown locks of its resources there. */
+function withoutLocks(root: Element, { cleanup }: Proposal): Element {
+  if (cleanup?.node === undefined) return root
+  const unlocked = (one: Element): Element => {
+    if (one.name !== 'lrm_resource') return { ...one, children: one.children.map(unlocked) }
+    const { 'shutdown-lock': _, ...attributes } = one.attributes
+    return cleanup.resources.includes(attributes.id ?? '') ? { ...one, attributes } : one
+  }
+  return updating(root, ['status'], status => ({
+    ...status,
+    children: status.children.map(one => (one.attributes.uname === cleanup.node ? unlocked(one) : one)),
+  }))
 }
 
 /** Nodes that the new CIB omits are added, as the cluster adds them. */
@@ -222,16 +246,32 @@ function changesOf(
       const nodes = ran.get(`${what.toLowerCase()} ${resource}`)
       return nodes && (what !== 'Demote' || !ran.has(`stop ${resource}`)) ? { what, resource, nodes } : []
     })
+  // The placements would hide a migration to a node on which the resource does not stay.
+  const detoured = Object.keys(after).filter(
+    resource =>
+      ran.get(`migrate_from ${resource}`)?.some(node => !after[resource]?.on.includes(node)) && !orphans.has(resource),
+  )
+  const detourOf = (resource: string): PlacementChange[] => {
+    const sources = ran.get(`migrate_to ${resource}`) ?? []
+    const migrations = (ran.get(`migrate_from ${resource}`) ?? []).map(
+      (node, i): PlacementChange => ({ what: 'Migrate', resource, from: sources.slice(i, i + 1), nodes: [node] }),
+    )
+    const others = actionsOf(resource).map(one =>
+      one.what === 'Stop' ? { ...one, nodes: one.nodes.filter(node => !sources.includes(node)) } : one,
+    )
+    return [...migrations, ...others.filter(one => one.nodes.length > 0)]
+  }
   return [
     ...[...orphans].flatMap(actionsOf),
+    ...detoured.flatMap(detourOf),
     ...placementChanges(before, after)
-      .filter(one => !orphans.has(one.resource))
+      .filter(one => !orphans.has(one.resource) && !detoured.includes(one.resource))
       .map(
         (one): PlacementChange =>
           one.from && ran.has(`migrate_from ${one.resource}`) ? { ...one, what: 'Migrate' } : one,
       ),
     ...Object.keys(after).flatMap(demotedAndPromotedAgain),
-    ...inPlace('Restart', 'stop'),
+    ...inPlace('Restart', 'stop').filter(one => !detoured.includes(one.resource)),
     ...inPlace('Reload', 'reload'),
   ]
 }

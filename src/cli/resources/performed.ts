@@ -1,0 +1,46 @@
+import { type PlacementChange, placementChanges } from '../../report/placement-changes.ts'
+import { Refusal } from '../../runtime/control/control.ts'
+import type { ActionCount } from '../../runtime/resources/action-counts.ts'
+import type { ResourcesStatus } from '../../runtime/resources/status.ts'
+import type { Ask } from '../shared/live.ts'
+
+/** Returns a function that lists what has happened to resources since this call: changes of placement, restarts and reloads. */
+export async function watchActions(
+  node: Ask,
+  before: ResourcesStatus,
+): Promise<(after: ResourcesStatus) => Promise<readonly PlacementChange[]>> {
+  const known = await actionCounts(node)
+  const was = placementsOf(before)
+  return async after => {
+    const now = await actionCounts(node)
+    const ran = (resource: string, task: string, at: string): boolean =>
+      now.get(keyOf(resource, task, at)) !== known.get(keyOf(resource, task, at))
+    const moves = placementChanges(was, placementsOf(after)).map(one =>
+      one.from && one.nodes.some(at => ran(one.resource, 'migrate_from', at))
+        ? { ...one, what: 'Migrate' as const }
+        : one,
+    )
+    const inPlace = (what: PlacementChange['what'], task: string): PlacementChange[] =>
+      after.resources.flatMap(({ name, on }) => {
+        const nodes = on.filter(
+          at => (was[name]?.on.includes(at) || ran(name, 'migrate_from', at)) && ran(name, task, at),
+        )
+        return nodes.length === 0 ? [] : { what, resource: name, nodes }
+      })
+    return [...moves, ...inPlace('Restart', 'start'), ...inPlace('Reload', 'reload-agent')]
+  }
+}
+
+const placementsOf = ({ resources }: ResourcesStatus) => Object.fromEntries(resources.map(one => [one.name, one]))
+const keyOf = (resource: string, task: string, node: string): string => `${resource} ${task} ${node}`
+
+/** A node of an earlier release refuses the request. */
+async function actionCounts(node: Ask): Promise<ReadonlyMap<string, number>> {
+  try {
+    const { actions } = await node<{ readonly actions: readonly ActionCount[] }>({ do: 'resources-actions' })
+    return new Map(actions.map(one => [keyOf(one.resource, one.task, one.node), one.count]))
+  } catch (error) {
+    if (error instanceof Refusal) return new Map()
+    throw error
+  }
+}
