@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '363163452ba70f0195bcbb02a54b6457dce8cc4888a66259201e3a4c2371bd68',
+  hash: '5dffd1b1bc133d11ffa6efbde97f5b49390bb56358d40ff268681c30324ec8ac',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

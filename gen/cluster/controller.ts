@@ -275,9 +275,9 @@ import {
   fencingIn,
   hostOf,
   isUnblocked,
+  mayEnablePromotion,
   promotingAfterProbes,
   readySteps,
-  revealsPromotionScore,
   runScheduler,
   stopsSurplusInstance,
   unabortable,
@@ -542,6 +542,8 @@ export interface ControllerState {
   readonly delays: SortedMap<number, number>
   /** The fence devices that this node may not use, according to the transition. */
   readonly barred: SortedSet<string>
+  /** An attempt to unfence a node has failed on this ring. */
+  readonly unfencingFailed: boolean
   /** The requests last passed to the fence scheduler, by target. */
   readonly fencing: SortedMap<NodeId, Request>
   /** For each ticket that was revoked or put on standby, whether its dependent resources have stopped. */
@@ -611,6 +613,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     waits: false,
     delays: emptyMap<number, number>(),
     barred: emptySet<string>(),
+    unfencingFailed: false,
     fencing: emptyMap<NodeId, Request>(),
     vacant: emptyMap<string, boolean>(),
     remotes: emptyMap<number, NodeId>(),
@@ -658,6 +661,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     waits: state.waits,
     delays: state.delays,
     barred: state.barred,
+    unfencingFailed: state.unfencingFailed,
     fencing: state.fencing,
     vacant: state.vacant,
     remotes: state.remotes,
@@ -725,6 +729,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
   }
   if (phase !== 'Acting' && !same(state.barred, first.barred)) {
     state.barred = first.barred
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.unfencingFailed, first.unfencingFailed)) {
+    state.unfencingFailed = first.unfencingFailed
     settled = true
   }
   if (phase !== 'Acting' && !same(state.fencing, first.fencing)) {
@@ -835,19 +843,19 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:185 */
+/** spec/cluster/controller.mu:187 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:186 */
+/** spec/cluster/controller.mu:188 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
   state.inherited = x.wrote(202, probes)
 }
 
-/** spec/cluster/controller.mu:187 */
+/** spec/cluster/controller.mu:189 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(203, alter(state.replica, { cluster }))
@@ -920,7 +928,7 @@ function onEnough(x: ControllerWork): void {
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:192)
+ * (spec/cluster/controller.mu:194)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -957,7 +965,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
       if (x.asked(221, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           222,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '201:53'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '203:53'), { quorate: now })),
         )
         break matched
       }
@@ -970,8 +978,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '202:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '203:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '204:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '205:9').own, job, ending),
             }),
           ),
         )
@@ -986,12 +994,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '208:9'), {
+            alter(valueAt(state.reports, from2, '210:9'), {
               absences: put(
-                valueAt(state.reports, from2, '208:9').absences,
+                valueAt(state.reports, from2, '210:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '208:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '210:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1042,7 +1050,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:222)
+ * (spec/cluster/controller.mu:224)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1066,6 +1074,13 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
         break matched
       }
     }
+    if (msg.kind === 'Unfenced') {
+      if (x.asked(235, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(236, true)
+        abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
+        break matched
+      }
+    }
     if (msg.kind === 'Lists') {
       const { snapshot } = msg
       x.emit(NodelistShared$({ kind: 'NodelistShared', snapshot, from: from2 }))
@@ -1073,10 +1088,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(235, has(keysOf(state.reports), from2))) {
+      if (x.asked(237, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          236,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '229:9'), { quorate: now })),
+          238,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '235:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1084,15 +1099,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(237, same(theirs, state.ring))) {
+      if (x.asked(239, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(238, same(theirs2, state.ring))) {
-        if (x.asked(239, fencer === self)) {
+      if (x.asked(240, same(theirs2, state.ring))) {
+        if (x.asked(241, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1100,18 +1115,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(240, has(keysOf(state.reports), from2))) {
+      if (x.asked(242, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(241, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(243, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        242,
+        244,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1120,14 +1135,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(243, same(theirs3, state.ring))) {
+      if (x.asked(245, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(244, false)
-      state.fresh = x.wrote(245, false)
+      state.waits = x.wrote(246, false)
+      state.fresh = x.wrote(247, false)
       break matched
     }
     {
@@ -1146,12 +1161,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    246,
+    248,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(246)
-  state.own = x.wrote(247, afterResult(x, state.own, job, ending))
+  )) return x.refuse(248)
+  state.own = x.wrote(249, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1161,46 +1176,46 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(248, done2 && action !== 'on')) {
-    state.fenced = x.wrote(249, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(250, done2 && action !== 'on')) {
+    state.fenced = x.wrote(251, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(250, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(252, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(251, has(state.rebooting, node) && has(state.members, node))) return x.refuse(251)
+  if (!x.asked(253, has(state.rebooting, node) && has(state.members, node))) return x.refuse(253)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(252, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(254, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(253, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(255, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:265)
+ * (spec/cluster/controller.mu:271)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(254, size(state.members) !== 0 && self === min(state.members, '266:36'))) return x.refuse(254)
+  if (!x.asked(256, size(state.members) !== 0 && self === min(state.members, '272:36'))) return x.refuse(256)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:269 */
+/** spec/cluster/controller.mu:275 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1220,7 +1235,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(255, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(257, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1231,14 +1246,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(256, !has(online(x), node2))) {
+      if (x.asked(258, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(257, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(259, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1258,7 +1273,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(258, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(260, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1266,16 +1281,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:78 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(259, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(261, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    260,
+    262,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(261, state.phase === 'Acting')) {
+  if (x.asked(263, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1283,18 +1298,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:84 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(262, !same(written, state.attributes))) return x.refuse(262) // nothing has changed
+  if (!x.asked(264, !same(written, state.attributes))) return x.refuse(264) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(263, written)
+  state.attributes = x.wrote(265, written)
   // the first transition on this ring will use them
-  if (!x.asked(264, state.phase === 'Acting')) return x.refuse(264)
+  if (!x.asked(266, state.phase === 'Acting')) return x.refuse(266)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(265, completing)
+  state.restarting = x.wrote(267, completing)
   afterEvent(x)
 }
 
@@ -1313,7 +1328,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    266,
+    268,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1334,9 +1349,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(267, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(269, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(268, true)
+  state.held = x.wrote(270, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1347,10 +1362,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(269, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(269)
+  if (!x.asked(271, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(271)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    270,
+    272,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1366,7 +1381,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      271,
+      273,
       hostOf(
         valueAt(
           state.steps,
@@ -1379,7 +1394,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(272, true)
+  state.held = x.wrote(274, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1390,11 +1405,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    273,
+    275,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    274,
+    276,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1418,19 +1433,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(275, state.held || !same(without2, state.unheard))) return x.refuse(275)
-  if (x.asked(276, !same(without2, state.unheard))) {
+  if (!x.asked(277, state.held || !same(without2, state.unheard))) return x.refuse(277)
+  if (x.asked(278, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(277, false)
-  state.unheard = x.wrote(278, without2)
+  state.held = x.wrote(279, false)
+  state.unheard = x.wrote(280, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(279, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(279) // the request is not a shutdown
+  if (!x.asked(281, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(281) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1443,7 +1458,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(280, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(282, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1456,7 +1471,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(281, id === shutdownBarrierId)) return x.refuse(281) // the answer is for the runtime
+  if (!x.asked(283, id === shutdownBarrierId)) return x.refuse(283) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1464,7 +1479,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:66 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(282, state.phase === 'Acting')) {
+  if (x.asked(284, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1473,12 +1488,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(283, state.phase === 'Acting' && self === senior(x))) return x.refuse(283)
+  if (!x.asked(285, state.phase === 'Acting' && self === senior(x))) return x.refuse(285)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    284,
+    286,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1487,7 +1502,7 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   // nothing depends on the time
-  if (!x.asked(285, calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0)) return x.refuse(285)
+  if (!x.asked(287, calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0)) return x.refuse(287)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t => t > now.utc)),
@@ -1722,7 +1737,7 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:256) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:262) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1733,8 +1748,8 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '257:56'), now),
-            '257:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '263:56'), now),
+            '263:5',
           ),
         }),
       }),
@@ -2570,7 +2585,10 @@ function computeTransition(x: ControllerWork): void {
   }
   const count = size(state.steps)
   if (x.asked(137, !urgent)) {
-    state.steps = x.wrote(138, probesFirst(state.steps, transition.work, probesMayFindActive(x)))
+    state.steps = x.wrote(
+      138,
+      probesFirst(state.steps, transition.work, probesMayFindActive(x), !state.unfencingFailed),
+    )
   }
   state.partial = x.wrote(139, urgent || size(state.steps) < count)
   const deferred = without(
@@ -2603,7 +2621,7 @@ function computeTransition(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(155, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(156, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:219:10') && !done2)) {
+    if (x.asked(156, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:221:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -2613,7 +2631,7 @@ function computeTransition(x: ControllerWork): void {
   if (x.asked(159, stopsSurplusInstance(transition))) {
     state.partial = x.wrote(160, true)
   }
-  if (x.asked(161, state.steps.values.some(s5 => revealsPromotionScore(s5.deed, cib)))) {
+  if (x.asked(161, state.steps.values.some(s5 => mayEnablePromotion(s5.deed, cib)))) {
     state.partial = x.wrote(162, true)
   }
   if (x.asked(163, !urgent)) {
@@ -2633,14 +2651,14 @@ function computeTransition(x: ControllerWork): void {
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:261)
+ * (spec/cluster/controller/transition.mu:263)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:263:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:265:45').action
   if (x.asked(167, job.task === 'start' && has(state.locks, job.name))) {
     state.locks = x.wrote(168, dropKeys(state.locks, setOf<string>([job.name])))
   }
@@ -2659,7 +2677,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:273:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:275:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2675,17 +2693,17 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:284)
+ * (spec/cluster/controller/transition.mu:286)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:285:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:287:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:287:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:289:59'))
         : false,
   )
   if (x.asked(177, hostOf(step) === null || unreachable)) {
@@ -2697,7 +2715,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:294:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:296:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(180, withBegun(state.index, id, step.deed))
@@ -2757,8 +2775,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:326:52')),
-                'spec/cluster/controller/transition.mu:326:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:328:52')),
+                'spec/cluster/controller/transition.mu:328:9',
               ),
             }),
           }),
@@ -2778,7 +2796,7 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:337 */
+/** spec/cluster/controller/transition.mu:339 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
@@ -2788,7 +2806,7 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:342 */
+/** spec/cluster/controller/transition.mu:344 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
@@ -2801,7 +2819,7 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:350)
+ * (spec/cluster/controller/transition.mu:352)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -2828,19 +2846,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:166) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:168) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:168) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:170) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:170)
+ * (spec/cluster/controller.mu:172)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -2852,17 +2870,17 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:179) */
+/** The cluster properties. (spec/cluster/controller.mu:181) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:181) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:183) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:183 */
+/** spec/cluster/controller.mu:185 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
@@ -2881,9 +2899,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:254) */
+/** A host's history in the replica. (spec/cluster/controller.mu:260) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '254:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '260:58'))
 }
 
 /** spec/cluster/controller/results.mu:53 */
@@ -3017,7 +3035,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:240)
+ * (spec/cluster/controller/transition.mu:242)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -3027,16 +3045,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:244 */
+/** spec/cluster/controller/transition.mu:246 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:246:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:248:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:249:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:251:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -3044,7 +3062,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:255)
+ * (spec/cluster/controller/transition.mu:257)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3100,7 +3118,7 @@ const sites: readonly Site[] = [
   /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
   /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 8, text: 'quorum()' },
   /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 28 */ { kind: 'assign', file, line: 257, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 28 */ { kind: 'assign', file, line: 263, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 29 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 20, column: 18, text: 'from in keys(reports)' },
   /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 21, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 25, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
@@ -3210,72 +3228,72 @@ const sites: readonly Site[] = [
   /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'away != {}' },
   /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
   /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'not urgent' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 21, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive())', field: 'steps' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 206, column: 8, text: 'doubted != {}' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 8, text: 'not partial' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 207, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'not urgent' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'not urgent' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 219, column: 10, text: 'vacant[ticket] and not done' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 44, text: 'partial := true', field: 'partial' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 222, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 43, text: 'partial := true', field: 'partial' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 8, text: 'exists _, s in steps: revealsPromotionScore(s.command, cib)' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 70, text: 'partial := true', field: 'partial' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'not urgent' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 12, text: 'remotes != {}' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 264, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 8, text: 'h in remotes' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 270, column: 8, text: 'route != None' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 178 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 295, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 181 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 308, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 74, text: 'partial := true', field: 'partial' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 314, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 69, text: 'partial := true', field: 'partial' },
-  /* 188 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 321, column: 29, text: 'exposed' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 43, text: 'Some(h) == place()' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 191 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'released := true', field: 'released' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 340, column: 8, text: 'Some(host) == place()' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 345, column: 8, text: 'Some(host) == place()' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 345, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 353, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 42, text: 'partial := true', field: 'partial' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 354, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 200 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 356, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 358, column: 9, text: 'partial := true', field: 'partial' },
-  /* 202 */ { kind: 'assign', file, line: 186, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 203 */ { kind: 'assign', file, line: 187, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'doubted != {}' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'not partial' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 210, column: 8, text: 'not urgent' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 211, column: 8, text: 'not urgent' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 217, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 10, text: 'vacant[ticket] and not done' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 44, text: 'partial := true', field: 'partial' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 43, text: 'partial := true', field: 'partial' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 8, text: 'exists _, s in steps: mayEnablePromotion(s.command, cib)' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 67, text: 'partial := true', field: 'partial' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'not urgent' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 12, text: 'remotes != {}' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'h in remotes' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 8, text: 'route != None' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 178 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 296, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 297, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 181 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 304, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 305, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 74, text: 'partial := true', field: 'partial' },
+  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 316, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 69, text: 'partial := true', field: 'partial' },
+  /* 188 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 323, column: 29, text: 'exposed' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 323, column: 43, text: 'Some(h) == place()' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 328, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 191 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 330, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 9, text: 'released := true', field: 'released' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 342, column: 8, text: 'Some(host) == place()' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 342, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 347, column: 8, text: 'Some(host) == place()' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 355, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 355, column: 42, text: 'partial := true', field: 'partial' },
+  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 356, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 200 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 358, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 360, column: 9, text: 'partial := true', field: 'partial' },
+  /* 202 */ { kind: 'assign', file, line: 188, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 203 */ { kind: 'assign', file, line: 189, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
   /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
   /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
@@ -3285,79 +3303,81 @@ const sites: readonly Site[] = [
   /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
   /* 211 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
   /* 212 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 213 */ { kind: 'where', file, line: 194, column: 41, text: 'theirs == ring and from in members' },
-  /* 214 */ { kind: 'assign', file, line: 195, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 215 */ { kind: 'if', file, line: 196, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 216 */ { kind: 'if', file, line: 197, column: 12, text: 'members subset keys(reports)' },
-  /* 217 */ { kind: 'where', file, line: 199, column: 44, text: 'theirs == ring' },
-  /* 218 */ { kind: 'assign', file, line: 199, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 219 */ { kind: 'where', file, line: 200, column: 40, text: 'theirs == ring' },
-  /* 220 */ { kind: 'assign', file, line: 200, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 221 */ { kind: 'where', file, line: 201, column: 28, text: 'from in keys(reports)' },
-  /* 222 */ { kind: 'assign', file, line: 201, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 223 */ { kind: 'where', file, line: 202, column: 42, text: 'from in keys(reports)' },
-  /* 224 */ { kind: 'assign', file, line: 202, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 225 */ { kind: 'where', file, line: 207, column: 35, text: 'done and from in keys(reports)' },
-  /* 226 */ { kind: 'assign', file, line: 208, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 227 */ { kind: 'if', file, line: 209, column: 12, text: 'from == self' },
-  /* 228 */ { kind: 'assign', file, line: 209, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 229 */ { kind: 'where', file, line: 211, column: 42, text: 'theirs == ring' },
-  /* 230 */ { kind: 'where', file, line: 212, column: 42, text: 'theirs == ring' },
-  /* 231 */ { kind: 'if', file, line: 212, column: 63, text: 'fencer == self' },
-  /* 232 */ { kind: 'where', file, line: 215, column: 30, text: 'from in keys(reports)' },
-  /* 233 */ { kind: 'where', file, line: 225, column: 35, text: 'done' },
-  /* 234 */ { kind: 'where', file, line: 226, column: 34, text: 'done' },
-  /* 235 */ { kind: 'where', file, line: 228, column: 28, text: 'from in keys(reports)' },
-  /* 236 */ { kind: 'assign', file, line: 229, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 237 */ { kind: 'where', file, line: 232, column: 42, text: 'theirs == ring' },
-  /* 238 */ { kind: 'where', file, line: 233, column: 42, text: 'theirs == ring' },
-  /* 239 */ { kind: 'if', file, line: 233, column: 63, text: 'fencer == self' },
-  /* 240 */ { kind: 'where', file, line: 236, column: 30, text: 'from in keys(reports)' },
-  /* 241 */ { kind: 'if', file, line: 238, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 242 */ { kind: 'assign', file, line: 241, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 243 */ { kind: 'where', file, line: 243, column: 42, text: 'theirs == ring' },
-  /* 244 */ { kind: 'assign', file, line: 245, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 245 */ { kind: 'assign', file, line: 246, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 116, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 118, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 132, column: 8, text: 'done and action != "on"' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 132, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 251 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 254 */ { kind: 'when', file, line: 266, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 255 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 256 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
-  /* 257 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 258 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 259 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 260 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
-  /* 262 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 271 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 275 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'phase == Acting' },
-  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 71, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
+  /* 213 */ { kind: 'where', file, line: 196, column: 41, text: 'theirs == ring and from in members' },
+  /* 214 */ { kind: 'assign', file, line: 197, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 215 */ { kind: 'if', file, line: 198, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 216 */ { kind: 'if', file, line: 199, column: 12, text: 'members subset keys(reports)' },
+  /* 217 */ { kind: 'where', file, line: 201, column: 44, text: 'theirs == ring' },
+  /* 218 */ { kind: 'assign', file, line: 201, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 219 */ { kind: 'where', file, line: 202, column: 40, text: 'theirs == ring' },
+  /* 220 */ { kind: 'assign', file, line: 202, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 221 */ { kind: 'where', file, line: 203, column: 28, text: 'from in keys(reports)' },
+  /* 222 */ { kind: 'assign', file, line: 203, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 223 */ { kind: 'where', file, line: 204, column: 42, text: 'from in keys(reports)' },
+  /* 224 */ { kind: 'assign', file, line: 204, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 225 */ { kind: 'where', file, line: 209, column: 35, text: 'done and from in keys(reports)' },
+  /* 226 */ { kind: 'assign', file, line: 210, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 227 */ { kind: 'if', file, line: 211, column: 12, text: 'from == self' },
+  /* 228 */ { kind: 'assign', file, line: 211, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 229 */ { kind: 'where', file, line: 213, column: 42, text: 'theirs == ring' },
+  /* 230 */ { kind: 'where', file, line: 214, column: 42, text: 'theirs == ring' },
+  /* 231 */ { kind: 'if', file, line: 214, column: 63, text: 'fencer == self' },
+  /* 232 */ { kind: 'where', file, line: 217, column: 30, text: 'from in keys(reports)' },
+  /* 233 */ { kind: 'where', file, line: 227, column: 35, text: 'done' },
+  /* 234 */ { kind: 'where', file, line: 228, column: 34, text: 'done' },
+  /* 235 */ { kind: 'where', file, line: 229, column: 28, text: 'not unfencingFailed' },
+  /* 236 */ { kind: 'assign', file, line: 230, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 237 */ { kind: 'where', file, line: 234, column: 28, text: 'from in keys(reports)' },
+  /* 238 */ { kind: 'assign', file, line: 235, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 239 */ { kind: 'where', file, line: 238, column: 42, text: 'theirs == ring' },
+  /* 240 */ { kind: 'where', file, line: 239, column: 42, text: 'theirs == ring' },
+  /* 241 */ { kind: 'if', file, line: 239, column: 63, text: 'fencer == self' },
+  /* 242 */ { kind: 'where', file, line: 242, column: 30, text: 'from in keys(reports)' },
+  /* 243 */ { kind: 'if', file, line: 244, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 244 */ { kind: 'assign', file, line: 247, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 245 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
+  /* 246 */ { kind: 'assign', file, line: 251, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 247 */ { kind: 'assign', file, line: 252, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 248 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 116, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 118, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 132, column: 8, text: 'done and action != "on"' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 132, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 256 */ { kind: 'when', file, line: 272, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 257 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 258 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
+  /* 259 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
+  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 266 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'phase == Acting' },
+  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 71, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3415,6 +3435,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
       phases: ['Acting'],
     },
     { name: 'barred', shape: { kind: 'set', of: { kind: 'text' } }, durable: false, phases: ['Acting'] },
+    { name: 'unfencingFailed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     {
       name: 'fencing',
       shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape },
@@ -3502,7 +3523,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'd13313abf405743f310e9ca559c542bef4c45173290e42823a6cdda0d7a39a86',
+  hash: '0d382ee8df46dd2e848d5259555436f3f94f869efbdde60ce612933895a5514e',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

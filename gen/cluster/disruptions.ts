@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'd9244a5361b9329bc6c080c41e00f22f0857ae64171f86192516874887b7c774',
+  hash: 'a1d13f06f67b23e223b2f24a9ded437e102a4947c72d591b4a3a41c905d88956',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'cd45d527fb3a69da31eea105ac8d2e79debb3d11ff2cfce127245006dd3b1c2b',
+  hash: 'df2357debb097843c8bc86fbead21b55201b135068a7c1167b4304ad2cab4a89',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'f5f735a1a44cc9839d439c22c949fbfd866556cc5c79aeb33c0c470bf02e8b84',
+  hash: 'bfe349ef9f39ee7829efc67a21b207a56f3a817152bb79374d1c36893bf0c1e2',
   config: settings.fields,
   phases: [],
   state: rules.state,

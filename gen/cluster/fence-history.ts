@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '87ad5a1814d56c07f3ab68b296d83cbad73b0002e6b129bafe556b4f10e26bb3',
+  hash: 'edb939d998c0415b456644429bbdf3d6f948c9d3c3a9fa47c6fc2c7e7ea760ed',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'c0ab9c2184a638677d894c0f4591e67612dabc78e154aec53f159de9d0dd18c5',
+  hash: '2aa2b3a67e7bca8e4ffbf5d72bc4ee393a88fc1b36c06ee5f00d821cd208a079',
   config: settings.fields,
   phases: [],
   state: rules.state,

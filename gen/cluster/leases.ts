@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '2bff92ea67809a8f62450740d154cacce224e53e27e2245f2887f1993fa769a3',
+  hash: '252ea74a5a2e83425ac0dc45241d8374e08831e8a25a574688fff79c56b9cf69',
   config: settings.fields,
   phases: [],
   state: rules.state,

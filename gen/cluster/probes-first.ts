@@ -19,26 +19,36 @@ import type { Work_ } from '../policy/state.ts'
 /**
  * The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
  * is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
- * Probes that follow an unfencing are not waited for, since it may fail for ever. `promotingAfterProbes` still covers them.
- * (spec/cluster/probes-first.mu:16)
+ * Probes that follow an unfencing are waited for only if one is `likelyActive`, and while `unfencingWorks`, since it may fail for ever.
+ * `promotingAfterProbes` still covers them. (spec/cluster/probes-first.mu:17)
  */
 export function probesFirst(
   steps: SortedMap<number, Step>,
   work: Work_,
   likelyActive: boolean,
+  unfencingWorks: boolean,
 ): SortedMap<number, Step> {
+  const unfencing = likelyActive && unfencingWorks
+    ? setOf<number>(
+        pairs(steps).filter(([id, s]) => given(s.deed, it => it.kind === 'Fences' && it.action === 'on')).map(
+          ([id, s]) => id
+        ),
+      )
+    : emptySet<number>()
   const afterFencing = withSuccessors(
     steps,
-    setOf<number>(pairs(steps).filter(([id, s]) => s.deed.kind === 'Fences').map(([id, s]) => id)),
+    setOf<number>(
+      pairs(dropKeys(steps, unfencing)).filter(([id2, s2]) => s2.deed.kind === 'Fences').map(([id2, s2]) => id2),
+    ),
   )
   const probes = setOf<number>(
-    pairs(dropKeys(steps, afterFencing)).filter(([id2, s2]) => probedResource(s2) !== null).map(([id2, s2]) => id2),
+    pairs(dropKeys(steps, afterFencing)).filter(([id3, s3]) => probedResource(s3) !== null).map(([id3, s3]) => id3),
   )
   if (size(probes) === 0 ||
     !work.options.quorate && work.options.policy !== 'Freeze' && work.options.policy !== 'Ignore') {
     return steps
   }
-  if (onlyStarts(steps) && !(likelyActive && steps.values.some(s3 => taskOf(s3) === 'start'))) {
+  if (onlyStarts(steps) && !(likelyActive && steps.values.some(s4 => taskOf(s4) === 'start'))) {
     return steps
   }
   const names = withoutTicket(work.cib)
@@ -48,14 +58,14 @@ export function probesFirst(
       probes,
       setOf<number>(
         pairs(steps).filter(
-          ([id3, s4]) => isUrgent(s4, names) && !given(s4.deed, it => it.kind === 'Fences' && it.action === 'on')
-        ).map(([id3, s4]) => id3),
+          ([id4, s5]) => isUrgent(s5, names) && !given(s5.deed, it => it.kind === 'Fences' && it.action === 'on')
+        ).map(([id4, s5]) => id4),
       ),
     ),
   )
 }
 
-/** spec/cluster/probes-first.mu:33 */
+/** spec/cluster/probes-first.mu:36 */
 export function onlyStarts(steps: SortedMap<number, Step>): boolean {
   return steps.values.every(s => among<string>(taskOf(s), '', 'monitor', 'start'))
 }

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'ad4243217040e35a445721575cb908a128fbc041f0721ebafeaa064f32fcef16',
+  hash: '91ce89047c5cbb55126347477b35efe971436572e8194501af7fa6aeed53f624',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

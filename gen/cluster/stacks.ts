@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'e5e06954d1dc066c44e3f5e6ff6e9445baaf4660d7b7af9c964b4ae13404ec0e',
+  hash: 'effdc7d93eb1e5f338fb4afa5485c785bd7843099a600f7d8c4a5cfb26b76ee3',
   config: settings.fields,
   phases: [],
   state: rules.state,

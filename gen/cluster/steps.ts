@@ -27,7 +27,17 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
-import { type Job, JobShape, isProbe, mayRun, nodeHistoryOf, runs } from '../cluster/outcomes.ts'
+import {
+  type Job,
+  JobShape,
+  isActionEntry,
+  isProbe,
+  mayRun,
+  nodeHistoryOf,
+  outcomesOf,
+  runs,
+  showsFailure,
+} from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
 import type { Cib, Outcome } from '../policy/cib.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
@@ -622,4 +632,18 @@ export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
     return isProbe(job) && itemAt(cib.nodes, h, '322:60').promotions.items.some(score => score.name === job.name)
   }
   return false
+}
+
+/**
+ * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
+ * (spec/cluster/steps.mu:327)
+ */
+export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
+  return revealsPromotionScore(command, cib) ||
+    (command.kind === 'Runs' && (command.job.task === 'start' &&
+      itemAt(cib.nodes, command.host, '331:29').promotions.items.some(score => score.name === command.job.name))
+      ? outcomesOf(nodeHistoryOf(itemAt(cib.nodes, command.host, '332:46')), command.job).items.some(
+          o => isActionEntry(o) && showsFailure(o)
+        )
+      : false)
 }

@@ -48,6 +48,7 @@ import {
   type Step,
   StepShape,
   clearingsIn,
+  mayEnablePromotion,
   necessaryFor,
   revealsPromotionScore,
   stepsIn,
@@ -285,7 +286,7 @@ export function causesTransition(before2: Cib, result: Round): boolean {
             ) ||
             among<string>(action.job.task, 'stop', 'demote') && size(oppositesIn(cib)) !== 0 ||
             action.job.type === 'remote' ||
-            revealsPromotionScore(action, before2)
+            mayEnablePromotion(action, before2)
         : action.kind === 'Ends' ? false : true
     )
 }

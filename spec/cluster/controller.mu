@@ -146,6 +146,8 @@ machine Controller {
     delays: map<int, int> = {}
     /// The fence devices that this node may not use, according to the transition.
     barred: set<text> = {}
+    /// An attempt to unfence a node has failed on this ring.
+    unfencingFailed: bool = false
     /// The requests last passed to the fence scheduler, by target.
     fencing: map<Node, Request> = {}
     /// For each ticket that was revoked or put on standby, whether its dependent resources have stopped.
@@ -224,6 +226,10 @@ machine Controller {
       OperationResult(job, ending) => recordResult(from, job, ending)
       Fenced(node, done, _) where done => recordFenced(node)
       Unfenced(node, done) where done => recordUnfenced(node)
+      Unfenced(_, _) where not unfencingFailed => {
+        unfencingFailed := true
+        abortTransition("the actions that wait for probes behind an unfencing must not wait for ever")
+      }
       NodelistReport(snapshot) => emit NodelistShared(snapshot, from: from)
       HasQuorum(now) where from in keys(reports) => {
         reports[from].quorate := now

@@ -12,9 +12,12 @@ use cluster/ticket-loss: isUrgent, withoutTicket
 
 /// The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
 /// is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
-/// Probes that follow an unfencing are not waited for, since it may fail for ever. `promotingAfterProbes` still covers them.
-fn probesFirst(steps: map<int, Step>, work: SchedulerState, likelyActive: bool): map<int, Step> {
-  let afterFencing = withSuccessors(steps, { id for id, s in steps where s.command is FenceNode(_, _) })
+/// Probes that follow an unfencing are waited for only if one is `likelyActive`, and while `unfencingWorks`, since it may fail for ever.
+/// `promotingAfterProbes` still covers them.
+fn probesFirst(steps: map<int, Step>, work: SchedulerState, likelyActive: bool, unfencingWorks: bool): map<int, Step> {
+  let unfencing =
+    if likelyActive and unfencingWorks then { id for id, s in steps where s.command is FenceNode(_, "on") } else {}
+  let afterFencing = withSuccessors(steps, { id for id, s in steps - unfencing where s.command is FenceNode(_, _) })
   let probes = { id for id, s in steps - afterFencing where probedResource(s) != None }
   if probes == {}
     or not work.options.quorate and work.options.noQuorumPolicy != Freeze and work.options.noQuorumPolicy != Ignore {

@@ -1,7 +1,7 @@
 /// Converts the scheduler's transition graph to the steps that the controller executes. A step corresponds to a synapse of Pacemaker's
 /// graph: an action, and the actions that must finish before it.
 
-use cluster/outcomes: Job, isProbe, mayRun, nodeHistoryOf, runs
+use cluster/outcomes: Job, isActionEntry, isProbe, mayRun, nodeHistoryOf, outcomesOf, runs, showsFailure
 use cluster/peers: isOnline
 use policy/cib: Cib, OpHistoryEntry
 use policy/unpack/failures: operationOptions
@@ -322,3 +322,13 @@ fn revealsPromotionScore(command: StepCommand, cib: Cib): bool = match command {
   RunOperation(h, job) => isProbe(job) and exists score in cib.nodes[h].promotions: score.name == job.name
   _ => false
 }
+
+/// Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
+fn mayEnablePromotion(command: StepCommand, cib: Cib): bool =
+  revealsPromotionScore(command, cib)
+    or match command {
+      RunOperation(h, job) where job.task == "start"
+        and exists score in cib.nodes[h].promotions: score.name == job.name =>
+        exists o in outcomesOf(nodeHistoryOf(cib.nodes[h]), job): isActionEntry(o) and showsFailure(o)
+      _ => false
+    }

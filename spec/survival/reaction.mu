@@ -5,7 +5,7 @@ use cluster/outcomes: historyOf, isActionEntry, withHistory, AgentResult, Job, N
   withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
 use cluster/probes-first: onlyStarts
-use cluster/steps: StepCommand, Step, clearingsIn, necessaryFor, revealsPromotionScore, stepsIn
+use cluster/steps: StepCommand, Step, clearingsIn, mayEnablePromotion, necessaryFor, revealsPromotionScore, stepsIn
 use policy/cib: Cib, Promotion
 use policy/constraints/unowned: oppositesIn
 use policy/scheduler: Transition, schedule
@@ -127,7 +127,7 @@ fn causesTransition(before: Cib, result: TransitionResult): bool {
             )
               or job.task in { "stop", "demote" } and oppositesIn(cib) != []
               or job.type == "remote"
-              or revealsPromotionScore(action, before)
+              or mayEnablePromotion(action, before)
           CancelOperation(_, _) => false
           _ => true
         }

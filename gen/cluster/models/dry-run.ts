@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'c0c748a02bdd39cc253df1557432f2190cd8a67d623200d585fffef402a7fc59',
+  hash: 'e81f9319cb9a924d22f36cff4839742c551d9421e593b0c4e2362ae1ffbf7274',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '8dd37b5a6f27aecbd8fcd5d51d8b67e5474877f66ba4e8d12a20feb05265a035',
+  hash: '3232bbbeb309fc1de2af9848497b057b6ca839c7089c79fc1a9e63014acc3950',
   config: settings.fields,
   phases: [],
   state: rules.state,

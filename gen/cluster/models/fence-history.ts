@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'f4f7c115b2c1a130e288f46ee29504869e918e72df905531c4529e3ee083f839',
+  hash: '1291f34e1939141e66445edce188b64293b2713192b5aeeb2db492cd827cb73b',
   config: settings.fields,
   phases: [],
   state: rules.state,

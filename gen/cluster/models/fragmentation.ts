@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'cee3483d3d5a77d896f7f3a709c4866bad081541f9857082691ab7ff077f8bab',
+  hash: 'f8ea15a4a758ec03a0ab88333d3dabacbbffbef8d1312435607cf881c52e58cb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '273a44859b64a644c70109a4df5555c756baee4e68d36e126f27eef69453f718',
+  hash: 'af8dbcdd707a6d0ae8137932d1b05c4026bc5542e451341f2b2db7bbe8f11a22',
   config: settings.fields,
   phases: [],
   state: rules.state,

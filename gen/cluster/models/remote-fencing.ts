@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'a4b05c9786d892bc96c68bff72c733b2c293aca46725be50d87e55388d6c33ac',
+  hash: 'e6fd88dad139eccf7c20e4bd9c536d09f1eaa1fca81ab3e40dc8070349c88c69',
   config: settings.fields,
   phases: [],
   state: rules.state,

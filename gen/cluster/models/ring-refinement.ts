@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '7b4983d9a69247f84ffb35813ffc7a0d9c264fa124fdc217d03327708b8dd6a4',
+  hash: 'ddcbc1bc07692c842a0dea0f8ad30ce5085eb332bfdde180889ebc22c270287e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '20358eb962ba5232b6c5edbc7c80b4a194dc3e0a5d14a7889d59fa0453e8481c',
+  hash: 'ff4a4c1f65441205e8330219ffff2109cca8f857fabc6b5d29f715613041d0f3',
   config: settings.fields,
   phases: [],
   state: rules.state,

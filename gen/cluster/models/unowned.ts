@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '4a03bb8df0c33ea8711079e53a4b70994e745c0bcd23a2503c4f24c832dc7778',
+  hash: '2225208d73b3e32251b9a471cb03b1ef3968fdf09aca377c69f92d568bfdaa99',
   config: settings.fields,
   phases: [],
   state: rules.state,

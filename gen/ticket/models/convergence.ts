@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'b4858ba9cb279b80ef48d6c58b766b53f099247e3542a4c25d2c91b7ea88eb33',
+  hash: 'c215183a8bc076f4bab6aa6c8d0903f99fbfb3c4d0c2c4123dd28be6cfb46a5e',
   config: settings.fields,
   phases: [],
   state: rules.state,

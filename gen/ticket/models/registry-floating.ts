@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'b464675b14d83ce5c5011440e1d8accab16b7b182a959b26b86e9cf556807294',
+  hash: 'dea36e66035169347b5cade39ca8ffafba9aea3816ce06adcc87239a3ff4a13d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -20,7 +20,7 @@ use cluster/remote-grace: asLastReported, independentOf
 use cluster/shutdown-locks: withLocks
 use cluster/roster: rosterOf
 use cluster/steps: canonicalSteps, clearingsIn, promotingAfterProbes, fencingIn, hostOf, isUnblocked, readySteps,
-  revealsPromotionScore, stopsSurplusInstance, unabortable, withoutDoubtfulStarts
+  mayEnablePromotion, stopsSurplusInstance, unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
   isVacated, underDeadman, withoutStartupFencing, withoutTicket
 use cluster/nodelist: RosterChanged
@@ -200,7 +200,9 @@ part of Controller {
     if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
     if away != {} { steps := independentOf(steps, transition.work, away) }
     let count = size(steps)
-    if not urgent { steps := probesFirst(steps, transition.work, probesMayFindActive()) }
+    if not urgent {
+      steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)
+    }
     partial := urgent or size(steps) < count
     let deferred = { s.action for _, s in all } - { s.action for id, s in steps where id >= 0 }
     if doubted != {} { doubted := doubted & { r.name for r in cib.resources } }
@@ -220,7 +222,7 @@ part of Controller {
     }
     if handsOver(transition.work, steps) { partial := true }
     if stopsSurplusInstance(transition) { partial := true }
-    if exists _, s in steps: revealsPromotionScore(s.command, cib) { partial := true }
+    if exists _, s in steps: mayEnablePromotion(s.command, cib) { partial := true }
     if not urgent { recordLocks(transition.work) }
     match place() {
       None => {

@@ -170,7 +170,7 @@ model DemotedAfterRecovery of ClusterGuarantees {
   }
   monitors ActiveOnce, NoNeedlessDisruption, RecoveredOnce
   sometimes promotedAgain: 1.promoted and exists f in 1.own.failures: f.task == "demote"
-  expect holds, distinct 4_344
+  expect holds, distinct 4_582
 }
 
 /// The monitor is cancelled for a demotion, which still waits for the address to stop.
@@ -269,5 +269,5 @@ model DryRuns of ClusterGuarantees {
   always allAsPredicted:
     (forall n in members: n.up and n.idle) and not 1.unanswered implies DryRunHolds.outstanding == {}
   sometimes predicts: DryRunHolds.outstanding != {}
-  expect holds, distinct 8_911
+  expect holds, distinct 9_274
 }

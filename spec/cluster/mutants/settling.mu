@@ -32,6 +32,6 @@ mutant RefreshKeepsOldParameters of Controller on RefreshedAfterRestartByHand {
 
 /// No transition follows the probe that makes a promotion score count.
 mutant RestsBeforePromotion of Controller on PromotedAfterProbe {
-  change `revealsPromotionScore(s.command, cib)` to `false`
+  change `mayEnablePromotion(s.command, cib)` to `false`
   caught by hasPrimary
 }
