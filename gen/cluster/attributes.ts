@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '5dffd1b1bc133d11ffa6efbde97f5b49390bb56358d40ff268681c30324ec8ac',
+  hash: '0da5e08d4b55bf3e1bb2e4262d071b462642768fe2432313d3504ad92caf1717',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

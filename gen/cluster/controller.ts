@@ -852,13 +852,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:188 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(202, probes)
+  state.inherited = x.wrote(203, probes)
 }
 
 /** spec/cluster/controller.mu:189 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(203, alter(state.replica, { cluster }))
+  state.replica = x.wrote(204, alter(state.replica, { cluster }))
 }
 
 /**
@@ -868,15 +868,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(204, emptySet<NodeId>())
+  state.members = x.wrote(205, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:26 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(205, installed)
-  state.members = x.wrote(206, all)
+  state.ring = x.wrote(206, installed)
+  state.members = x.wrote(207, all)
 }
 
 /**
@@ -887,7 +887,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    207,
+    208,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -895,7 +895,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(208, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(209, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -908,9 +908,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:99 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(209, now !== state.quorate)) return x.refuse(209) // the value is unchanged
-  state.quorate = x.wrote(210, now)
-  if (x.asked(211, has(keysOf(state.reports), self))) {
+  if (!x.asked(210, now !== state.quorate)) return x.refuse(210) // the value is unchanged
+  state.quorate = x.wrote(211, now)
+  if (x.asked(212, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -920,9 +920,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    212,
+    213,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:160:18'),
-  )) return x.refuse(212)
+  )) return x.refuse(213)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -935,12 +935,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(213, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(214, put(state.reports, from2, report))
-        if (x.asked(215, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(214, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(215, put(state.reports, from2, report))
+        if (x.asked(216, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(216, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(217, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -948,23 +948,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(217, same(theirs2, state.ring))) {
-        state.carried = x.wrote(218, put(state.carried, from2, carryover))
+      if (x.asked(218, same(theirs2, state.ring))) {
+        state.carried = x.wrote(219, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs3, resources } = msg
-      if (x.asked(219, same(theirs3, state.ring))) {
-        state.doubts = x.wrote(220, union(state.doubts, resources))
+      if (x.asked(220, same(theirs3, state.ring))) {
+        state.doubts = x.wrote(221, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(221, has(keysOf(state.reports), from2))) {
+      if (x.asked(222, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          222,
+          223,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '203:53'), { quorate: now })),
         )
         break matched
@@ -972,9 +972,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(223, has(keysOf(state.reports), from2))) {
+      if (x.asked(224, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          224,
+          225,
           put(
             state.reports,
             from2,
@@ -988,9 +988,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(225, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(226, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          226,
+          227,
           put(
             state.reports,
             from2,
@@ -1007,23 +1007,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(227, from2 === self)) {
-          state.fenced = x.wrote(228, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(228, from2 === self)) {
+          state.fenced = x.wrote(229, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs4, node: node2 } = msg
-      if (x.asked(229, same(theirs4, state.ring))) {
+      if (x.asked(230, same(theirs4, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs5, fencer } = msg
-      if (x.asked(230, same(theirs5, state.ring))) {
-        if (x.asked(231, fencer === self)) {
+      if (x.asked(231, same(theirs5, state.ring))) {
+        if (x.asked(232, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1031,7 +1031,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(232, has(keysOf(state.reports), from2))) {
+      if (x.asked(233, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1062,21 +1062,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(233, done2)) {
+      if (x.asked(234, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(234, done3)) {
+      if (x.asked(235, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(235, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(236, true)
+      if (x.asked(236, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(237, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1088,9 +1088,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(237, has(keysOf(state.reports), from2))) {
+      if (x.asked(238, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          238,
+          239,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '235:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1099,15 +1099,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(239, same(theirs, state.ring))) {
+      if (x.asked(240, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(240, same(theirs2, state.ring))) {
-        if (x.asked(241, fencer === self)) {
+      if (x.asked(241, same(theirs2, state.ring))) {
+        if (x.asked(242, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1115,18 +1115,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(242, has(keysOf(state.reports), from2))) {
+      if (x.asked(243, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(243, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(244, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        244,
+        245,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1135,14 +1135,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(245, same(theirs3, state.ring))) {
+      if (x.asked(246, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(246, false)
-      state.fresh = x.wrote(247, false)
+      state.waits = x.wrote(247, false)
+      state.fresh = x.wrote(248, false)
       break matched
     }
     {
@@ -1155,53 +1155,53 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:115)
+ * (spec/cluster/controller/results.mu:118)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    248,
+    249,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(248)
-  state.own = x.wrote(249, afterResult(x, state.own, job, ending))
+  )) return x.refuse(249)
+  state.own = x.wrote(250, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:131)
+ * (spec/cluster/controller/results.mu:134)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(250, done2 && action !== 'on')) {
-    state.fenced = x.wrote(251, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(251, done2 && action !== 'on')) {
+    state.fenced = x.wrote(252, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(252, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(253, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(253, has(state.rebooting, node) && has(state.members, node))) return x.refuse(253)
+  if (!x.asked(254, has(state.rebooting, node) && has(state.members, node))) return x.refuse(254)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(254, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(255, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(255, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(256, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1211,7 +1211,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(256, size(state.members) !== 0 && self === min(state.members, '272:36'))) return x.refuse(256)
+  if (!x.asked(257, size(state.members) !== 0 && self === min(state.members, '272:36'))) return x.refuse(257)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1235,7 +1235,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(257, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(258, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1246,14 +1246,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(258, !has(online(x), node2))) {
+      if (x.asked(259, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(259, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(260, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1273,7 +1273,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(260, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(261, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1281,16 +1281,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:78 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(261, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(262, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    262,
+    263,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(263, state.phase === 'Acting')) {
+  if (x.asked(264, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1298,18 +1298,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:84 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(264, !same(written, state.attributes))) return x.refuse(264) // nothing has changed
+  if (!x.asked(265, !same(written, state.attributes))) return x.refuse(265) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(265, written)
+  state.attributes = x.wrote(266, written)
   // the first transition on this ring will use them
-  if (!x.asked(266, state.phase === 'Acting')) return x.refuse(266)
+  if (!x.asked(267, state.phase === 'Acting')) return x.refuse(267)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(267, completing)
+  state.restarting = x.wrote(268, completing)
   afterEvent(x)
 }
 
@@ -1328,7 +1328,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    268,
+    269,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1349,9 +1349,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(269, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(270, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(270, true)
+  state.held = x.wrote(271, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1362,10 +1362,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(271, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(271)
+  if (!x.asked(272, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(272)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    272,
+    273,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1381,7 +1381,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      273,
+      274,
       hostOf(
         valueAt(
           state.steps,
@@ -1394,7 +1394,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(274, true)
+  state.held = x.wrote(275, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1405,11 +1405,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    275,
+    276,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    276,
+    277,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1433,19 +1433,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(277, state.held || !same(without2, state.unheard))) return x.refuse(277)
-  if (x.asked(278, !same(without2, state.unheard))) {
+  if (!x.asked(278, state.held || !same(without2, state.unheard))) return x.refuse(278)
+  if (x.asked(279, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(279, false)
-  state.unheard = x.wrote(280, without2)
+  state.held = x.wrote(280, false)
+  state.unheard = x.wrote(281, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(281, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(281) // the request is not a shutdown
+  if (!x.asked(282, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(282) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1458,7 +1458,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(282, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(283, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1471,7 +1471,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(283, id === shutdownBarrierId)) return x.refuse(283) // the answer is for the runtime
+  if (!x.asked(284, id === shutdownBarrierId)) return x.refuse(284) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1479,7 +1479,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:66 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(284, state.phase === 'Acting')) {
+  if (x.asked(285, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1488,12 +1488,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(285, state.phase === 'Acting' && self === senior(x))) return x.refuse(285)
+  if (!x.asked(286, state.phase === 'Acting' && self === senior(x))) return x.refuse(286)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    286,
+    287,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1502,7 +1502,7 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   // nothing depends on the time
-  if (!x.asked(287, calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0)) return x.refuse(287)
+  if (!x.asked(288, calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0)) return x.refuse(288)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t => t > now.utc)),
@@ -1815,9 +1815,15 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     )) {
       abortTransition(x, 'a demotion has replaced a reload')
     }
+    if (x.asked(
+      37,
+      job.task === 'migrate_from' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable',
+    )) {
+      abortTransition(x, 'a migration has replaced a reload')
+    }
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(37, job.task !== 'notify')) return
-    if (x.asked(38, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+    if (!x.asked(38, job.task !== 'notify')) return
+    if (x.asked(39, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
       abortTransition(x, 'an operation had an unexpected result')
     }
   }
@@ -1825,7 +1831,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
 
 /**
  * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:62)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:65)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
   const { state } = x
@@ -1837,13 +1843,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       first(
         new List<number>(
           indices(nodes).items.filter(
-            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:65:83').name === route.source
+            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:68:83').name === route.source
           ),
         ),
       ),
     )
     state.lasting = x.wrote(
-      39,
+      40,
       union(
         union(state.lasting, next),
         setOf<number>(
@@ -1854,40 +1860,40 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(40, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
+  if (!x.asked(41, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    41,
+    42,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(42, !state.stale)) {
-    state.doubted = x.wrote(43, without(state.doubted, names))
+  if (x.asked(43, !state.stale)) {
+    state.doubted = x.wrote(44, without(state.doubted, names))
   }
 }
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:79)
+ * (spec/cluster/controller/results.mu:82)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(44, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(45, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:82:13')
+  state.fenced = x.wrote(45, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(46, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:85:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    46,
+    47,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:84:46')),
-            'spec/cluster/controller/results.mu:84:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:87:46')),
+            'spec/cluster/controller/results.mu:87:5',
           ),
         }),
       }),
@@ -1899,28 +1905,28 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(47, alive || size(over) === 0)) {
+  if (x.asked(48, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(48, node === self)) {
+  if (x.asked(49, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:103) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:106) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    49,
+    50,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:104:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:107:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:106:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:109:13')
   finish(
     x,
     setOf<number>(
@@ -1932,15 +1938,15 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
   setHostHistory(x, h, withUnfencedMark(hostHistory(x, h)))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(50, node === self)) {
-    state.own = x.wrote(51, withUnfencedMark(state.own))
+  if (x.asked(51, node === self)) {
+    state.own = x.wrote(52, withUnfencedMark(state.own))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(52, node === self)) {
+  if (x.asked(53, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -1948,11 +1954,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(53, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(54, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    54,
+    55,
     put(
       state.reports,
       fencer,
@@ -1993,12 +1999,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(55, has(nodes, self))) {
-    state.own = x.wrote(56, afterCleanup(state.own, cleanup, names))
+  if (x.asked(56, has(nodes, self))) {
+    state.own = x.wrote(57, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(57, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(58, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2023,9 +2029,9 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(58, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(59, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    59,
+    60,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -2042,7 +2048,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (!x.asked(60, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(61, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
@@ -2050,7 +2056,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        61,
+        62,
         put(
           state.reports,
           n,
@@ -2080,8 +2086,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(62, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(63, withStoppedInDoubt(state.own, names))
+  if (!x.asked(63, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(64, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2093,8 +2099,8 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(64, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(65, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(65, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(66, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2103,7 +2109,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(66, has(keysOf(before2.hosts), n))) {
+    if (x.asked(67, has(keysOf(before2.hosts), n))) {
       const old = itemAt(
         before2.cib.nodes,
         valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:144:36'),
@@ -2120,7 +2126,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:145:9',
         ),
       })
-    } else if (x.asked(67, has(keysOf(state.reports), n))) {
+    } else if (x.asked(68, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -2135,9 +2141,9 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(68, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(69, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      69,
+      70,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
@@ -2147,10 +2153,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         ),
       ),
     )
-    state.index = x.wrote(70, indexOf(state.steps))
+    state.index = x.wrote(71, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.replica = x.wrote(71, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  state.replica = x.wrote(72, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
 }
 
 /**
@@ -2161,13 +2167,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(72, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(73, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    73,
+    74,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(74, true)
+  state.held = x.wrote(75, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -2185,7 +2191,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(75, has(state.remotes, host))) {
+  if (x.asked(76, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
@@ -2202,14 +2208,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(76, node === self)) {
+    if (x.asked(77, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(77, node === self)) return // another node shuts down
-    state.own = x.wrote(78, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(78, node === self)) return // another node shuts down
+    state.own = x.wrote(79, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
@@ -2217,7 +2223,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/time.mu:40 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(79, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
+  if (!x.asked(80, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
   x.emit(Announce$({
     kind: 'Announce',
     word: CarriedOver$({
@@ -2232,11 +2238,11 @@ function sendCarryover(x: ControllerWork): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
-  state.time = x.wrote(80, adopted.time)
-  state.locks = x.wrote(81, adopted.locks)
-  state.carried = x.wrote(82, emptyMap<NodeId, Carryover>())
+  state.time = x.wrote(81, adopted.time)
+  state.locks = x.wrote(82, adopted.locks)
+  state.carried = x.wrote(83, emptyMap<NodeId, Carryover>())
   state.replica = x.wrote(
-    83,
+    84,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
     }),
@@ -2248,15 +2254,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(84, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(85, calendarOf(cib) !== null)
+  if (!x.asked(85, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(86, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu:63 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(86, self === senior(x))) {
+  if (x.asked(87, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -2268,11 +2274,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(87, now)
-  state.awaitingTime = x.wrote(88, false)
-  state.locks = x.wrote(89, datedAt(state.locks, now.utc))
+  state.time = x.wrote(88, now)
+  state.awaitingTime = x.wrote(89, false)
+  state.locks = x.wrote(90, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(90, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(91, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -2284,11 +2290,11 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function recordLocks(x: ControllerWork, work: Work_): void {
   const { state } = x
   const kept = locksAfter(work, state.replica.cluster.hosts, state.locks)
-  if (x.asked(91, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
-    state.partial = x.wrote(92, true)
+  if (x.asked(92, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
+    state.partial = x.wrote(93, true)
   }
-  state.locks = x.wrote(93, kept)
-  if (x.asked(94, state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(94, kept)
+  if (x.asked(95, state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
 }
@@ -2296,8 +2302,8 @@ function recordLocks(x: ControllerWork, work: Work_): void {
 /** spec/cluster/controller/time.mu:103 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(95, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(96, dropKeys(state.locks, names))
+  if (!x.asked(96, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(97, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
@@ -2307,7 +2313,7 @@ function unlock(x: ControllerWork, names: SortedSet<string>): void {
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { self, state } = x
-  if (!x.asked(97, cleanup.refresh && size(state.locks) !== 0)) return // no lock is refreshed
+  if (!x.asked(98, cleanup.refresh && size(state.locks) !== 0)) return // no lock is refreshed
   const nodes = cleanup.node === null ? online(x) : setOf<NodeId>([cleanup.node ?? self])
   unlock(
     x,
@@ -2325,8 +2331,8 @@ function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: Sort
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(98, true)
-  state.restarting = x.wrote(99, emptySet<number>())
+  state.stale = x.wrote(99, true)
+  state.restarting = x.wrote(100, emptySet<number>())
 }
 
 /**
@@ -2336,7 +2342,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    100,
+    101,
     alter(state.replica, {
       place: alter(state.replica.place, {
         index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:40:28'),
@@ -2344,11 +2350,11 @@ function afterEvent(x: ControllerWork): void {
     }),
   )
   advance(x)
-  if (x.asked(101, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
+  if (x.asked(102, !underWay(x) && (state.partial || idle(x) && state.vacant.values.some(done2 => !done2)))) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(102, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(103, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   x.emit(RosterIs$({
@@ -2368,32 +2374,32 @@ function afterEvent(x: ControllerWork): void {
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(103, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(104, state.stale)) {
+  if (!x.asked(104, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(105, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(105, !state.held)) return // satellites have yet to report
-  if (!x.asked(106, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(107, state.stale && !underWay(x))) {
+  if (!x.asked(106, !state.held)) return // satellites have yet to report
+  if (!x.asked(107, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(108, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(108, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(109, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(109, state.stale && !underWay(x)); turn++) {
+  for (let turn = 0; x.asked(110, state.stale && !underWay(x)); turn++) {
     round(turn, 100, 'spec/cluster/controller/transition.mu:63:5')
     computeTransition(x)
   }
-  if (x.asked(110, state.stale)) {
-    state.due = x.wrote(111, emptySet<number>())
-    state.backlog = x.wrote(112, emptyMap<number, List<number>>())
+  if (x.asked(111, state.stale)) {
+    state.due = x.wrote(112, emptySet<number>())
+    state.backlog = x.wrote(113, emptyMap<number, List<number>>())
   }
-  if (!x.asked(113, !state.stale)) return // actions are in flight
+  if (!x.asked(114, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(114, size(next) !== 0); turn2++) {
+  for (let turn2 = 0; x.asked(115, size(next) !== 0); turn2++) {
     round(turn2, 100000, 'spec/cluster/controller/transition.mu:71:5')
     for (const id of next.items) {
       admit(x, id)
@@ -2425,9 +2431,9 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(115, emptySet<number>())
+  state.due = x.wrote(116, emptySet<number>())
   if (x.asked(
-    116,
+    117,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
@@ -2445,8 +2451,8 @@ function admit(x: ControllerWork, id: number): void {
   const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:102:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(117, isFull(x, h))) {
-        state.backlog = x.wrote(118, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(118, isFull(x, h))) {
+        state.backlog = x.wrote(119, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2462,10 +2468,10 @@ function refill(x: ControllerWork, host: number): void {
   const { state } = x
   let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:110:16')
   const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:111:54'))
-  for (let turn = 0; x.asked(119, size(rest) !== 0 && !isFull(x, host)); turn++) {
+  for (let turn = 0; x.asked(120, size(rest) !== 0 && !isFull(x, host)); turn++) {
     round(turn, limit, 'spec/cluster/controller/transition.mu:111:5')
     if (x.asked(
-      120,
+      121,
       has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:113:10')) &&
         !valueAt(
           state.steps,
@@ -2478,7 +2484,7 @@ function refill(x: ControllerWork, host: number): void {
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    121,
+    122,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
@@ -2489,12 +2495,12 @@ function refill(x: ControllerWork, host: number): void {
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
-    state.due = x.wrote(122, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(123, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      123,
+      124,
       withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:123:39')),
     )
-    state.steps = x.wrote(124, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(125, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
@@ -2503,7 +2509,7 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
  * (spec/cluster/controller/transition.mu:136)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(125, size(unblockedLasting(x)) !== 0); turn++) {
+  for (let turn = 0; x.asked(126, size(unblockedLasting(x)) !== 0); turn++) {
     round(turn, 10000, 'spec/cluster/controller/transition.mu:137:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
@@ -2539,8 +2545,8 @@ function examineResources(x: ControllerWork): void {
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(126, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(127, requests)
+  if (!x.asked(127, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(128, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2567,84 +2573,84 @@ function computeTransition(x: ControllerWork): void {
       clearFailCount(x, h, name2)
     } else {}
   }
-  if (!x.asked(128, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
+  if (!x.asked(129, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
   const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work)
   // nothing is urgent, so the aborted transition keeps its notifications
   if (!x.asked(
-    129,
+    130,
     !urgent || state.waits || pairs(next).some(([id, s2]) => id >= 0 && !same(s2.deed, Passes$({ kind: 'Passes' }))),
   )) return
-  state.stale = x.wrote(130, false)
-  state.restarting = x.wrote(131, emptySet<number>())
-  state.steps = x.wrote(132, next)
-  if (x.asked(133, state.waits)) {
-    state.steps = x.wrote(134, withoutStartupFencing(state.steps, cib))
+  state.stale = x.wrote(131, false)
+  state.restarting = x.wrote(132, emptySet<number>())
+  state.steps = x.wrote(133, next)
+  if (x.asked(134, state.waits)) {
+    state.steps = x.wrote(135, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(135, size(away) !== 0)) {
-    state.steps = x.wrote(136, independentOf(state.steps, transition.work, away))
+  if (x.asked(136, size(away) !== 0)) {
+    state.steps = x.wrote(137, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(137, !urgent)) {
+  if (x.asked(138, !urgent)) {
     state.steps = x.wrote(
-      138,
+      139,
       probesFirst(state.steps, transition.work, probesMayFindActive(x), !state.unfencingFailed),
     )
   }
-  state.partial = x.wrote(139, urgent || size(state.steps) < count)
+  state.partial = x.wrote(140, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s3 => s3.action)),
     setOf<number>(pairs(state.steps).filter(([id2, s4]) => id2 >= 0).map(([id2, s4]) => s4.action)),
   )
-  if (x.asked(140, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(141, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(141, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(142, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(142, !state.partial)) {
-    state.steps = x.wrote(143, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(143, !state.partial)) {
+    state.steps = x.wrote(144, withReprobes(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(144, !urgent)) {
-    state.steps = x.wrote(145, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  if (x.asked(145, !urgent)) {
+    state.steps = x.wrote(146, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(146, !urgent)) {
-    state.steps = x.wrote(147, withTargetsPrepared(state.steps, transition.work))
+  if (x.asked(147, !urgent)) {
+    state.steps = x.wrote(148, withTargetsPrepared(state.steps, transition.work))
   }
-  state.exposed = x.wrote(148, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(149, indexOf(state.steps))
-  state.due = x.wrote(150, keysOf(state.steps))
-  state.backlog = x.wrote(151, emptyMap<number, List<number>>())
-  state.routes = x.wrote(152, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(153, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(149, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(150, indexOf(state.steps))
+  state.due = x.wrote(151, keysOf(state.steps))
+  state.backlog = x.wrote(152, emptyMap<number, List<number>>())
+  state.routes = x.wrote(153, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(154, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    154,
+    155,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(155, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(156, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:221:10') && !done2)) {
+    state.vacant = x.wrote(156, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(157, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:221:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(157, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(158, true)
+  if (x.asked(158, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(159, true)
   }
-  if (x.asked(159, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(160, true)
+  if (x.asked(160, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(161, true)
   }
-  if (x.asked(161, state.steps.values.some(s5 => mayEnablePromotion(s5.deed, cib)))) {
-    state.partial = x.wrote(162, true)
+  if (x.asked(162, state.steps.values.some(s5 => mayEnablePromotion(s5.deed, cib)))) {
+    state.partial = x.wrote(163, true)
   }
-  if (x.asked(163, !urgent)) {
+  if (x.asked(164, !urgent)) {
     recordLocks(x, transition.work)
   }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(164, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(165, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(165, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(166, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(166, barredOn(transition.work, h2))
+    state.barred = x.wrote(167, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
@@ -2659,21 +2665,21 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   const action: number = id === null
     ? -1
     : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:265:45').action
-  if (x.asked(167, job.task === 'start' && has(state.locks, job.name))) {
-    state.locks = x.wrote(168, dropKeys(state.locks, setOf<string>([job.name])))
+  if (x.asked(168, job.task === 'start' && has(state.locks, job.name))) {
+    state.locks = x.wrote(169, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(169, has(state.remotes, h))) {
+  if (x.asked(170, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(170, route !== null)) {
-    state.doubted = x.wrote(171, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(171, route !== null)) {
+    state.doubted = x.wrote(172, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(172, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(173, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        173,
+        174,
         put(
           state.reports,
           n,
@@ -2684,9 +2690,9 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
       )
     }
   }
-  if (!x.asked(174, h === place(x))) return // another node runs it
-  state.own = x.wrote(175, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(176, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(175, h === place(x))) return // another node runs it
+  state.own = x.wrote(176, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(177, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
@@ -2706,19 +2712,19 @@ function fire(x: ControllerWork, id: number): void {
             !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:289:59'))
         : false,
   )
-  if (x.asked(177, hostOf(step) === null || unreachable)) {
+  if (x.asked(178, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(178, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(179, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      179,
+      180,
       put(
         state.steps,
         id,
         alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:296:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(180, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(181, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2731,15 +2737,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(181, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(182, withoutMonitor(state.own, job2))
+      if (!x.asked(182, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(183, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(183, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(184, true)
+      if (x.asked(184, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(185, true)
       }
       clearFailCount(x, h3, name2)
       break matched
@@ -2748,17 +2754,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(185, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(186, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(187, true)
+      if (!x.asked(186, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(187, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(188, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(188, state.exposed)) {
-        if (x.asked(189, h5 === place(x))) {
+      if (x.asked(189, state.exposed)) {
+        if (x.asked(190, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2768,7 +2774,7 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        190,
+        191,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
@@ -2783,8 +2789,8 @@ function fire(x: ControllerWork, id: number): void {
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(191, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(192, true)
+      if (!x.asked(192, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(193, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2801,8 +2807,8 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(193, host === place(x))) {
-    state.own = x.wrote(194, withFailuresCleared(state.own, name2))
+  if (x.asked(194, host === place(x))) {
+    state.own = x.wrote(195, withFailuresCleared(state.own, name2))
   }
 }
 
@@ -2811,8 +2817,8 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(195, host === place(x))) {
-    state.own = x.wrote(196, withoutHistory(state.own, name2))
+  if (x.asked(196, host === place(x))) {
+    state.own = x.wrote(197, withoutHistory(state.own, name2))
   }
 }
 
@@ -2824,18 +2830,18 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(197, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(198, true)
+  if (x.asked(198, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(199, true)
   }
   // no monitor is pending
-  if (!x.asked(199, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(200, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(200, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(201, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(201, true)
+          state.partial = x.wrote(202, true)
           break matched
         }
       }
@@ -2904,7 +2910,7 @@ function hostHistory({ state }: ControllerReading, host: number): Own {
   return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '260:58'))
 }
 
-/** spec/cluster/controller/results.mu:53 */
+/** spec/cluster/controller/results.mu:56 */
 function stopsLater({ state }: ControllerReading, host: number, job: Job): boolean {
   return state.steps.values.some(
     s => given(
@@ -2916,7 +2922,7 @@ function stopsLater({ state }: ControllerReading, host: number, job: Job): boole
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:123)
+ * (spec/cluster/controller/results.mu:126)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -3127,257 +3133,258 @@ const sites: readonly Site[] = [
   /* 34 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 14, text: 'from == self' },
   /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 36, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
   /* 36 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) and not stopsLater(h, job)' },
-  /* 37 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 44, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 40 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 71, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 73, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 42 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 75, column: 8, text: 'not aborted' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 75, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 80, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 45 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 81, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 84, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 89, column: 8, text: 'alive or over == {}' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'node == self' },
-  /* 49 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 104, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 111, column: 8, text: 'node == self' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 111, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 8, text: 'self in nodes' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 52, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 55, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 73, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 108, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 113, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 62 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 124, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 133, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 134, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 143, column: 10, text: 'n in keys(before.hosts)' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 149, column: 17, text: 'n in keys(reports)' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 154, column: 8, text: 'given.hosts != before.hosts' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 159, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 72 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 77 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 79 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 41, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 47, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 48, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 49, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 50, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 58, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 64, column: 8, text: 'self == senior()' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 86, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 87, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 88, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 90 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 75, text: 'partial := true', field: 'partial' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 99, column: 5, text: 'locks := kept', field: 'locks' },
-  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'exists _, lock in locks: lock.since == None' },
-  /* 95 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 104, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 105, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 97 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 111, column: 10, text: 'cleanup.refresh and locks != {}', reason: 'no lock is refreshed' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 34, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 35, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 40, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'remotes != {} and idle()' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 57, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 104 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'aborted' },
-  /* 105 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 59, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 60, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 61, column: 8, text: 'aborted and not underWay()' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 62, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 109 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 63, column: 11, text: 'aborted and not underWay()' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 64, column: 8, text: 'aborted' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 7, text: 'due := {}', field: 'due' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 68, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 114 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 71, column: 11, text: 'next != []' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 5, text: 'due := {}', field: 'due' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 92, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 117 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 103, column: 21, text: 'isFull(h)' },
-  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 103, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 119 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 111, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 116, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 123, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 124, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 125 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 137, column: 11, text: 'unblockedLasting() != {}' },
-  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 158, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 127 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 159, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 128 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 193, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
-  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 195, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 130 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 5, text: 'steps := next', field: 'steps' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'awaitingNodes' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'away != {}' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'not urgent' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'doubted != {}' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'not partial' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 210, column: 8, text: 'not urgent' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 211, column: 8, text: 'not urgent' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 217, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 10, text: 'vacant[ticket] and not done' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 44, text: 'partial := true', field: 'partial' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 43, text: 'partial := true', field: 'partial' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 8, text: 'exists _, s in steps: mayEnablePromotion(s.command, cib)' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 67, text: 'partial := true', field: 'partial' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'not urgent' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 12, text: 'remotes != {}' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'h in remotes' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 8, text: 'route != None' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 174 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 178 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 296, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 297, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 181 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 304, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 305, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 74, text: 'partial := true', field: 'partial' },
-  /* 185 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 316, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 69, text: 'partial := true', field: 'partial' },
-  /* 188 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 323, column: 29, text: 'exposed' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 323, column: 43, text: 'Some(h) == place()' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 328, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 191 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 330, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 9, text: 'released := true', field: 'released' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 342, column: 8, text: 'Some(host) == place()' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 342, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 347, column: 8, text: 'Some(host) == place()' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 355, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 355, column: 42, text: 'partial := true', field: 'partial' },
-  /* 199 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 356, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 200 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 358, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 360, column: 9, text: 'partial := true', field: 'partial' },
-  /* 202 */ { kind: 'assign', file, line: 188, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 203 */ { kind: 'assign', file, line: 189, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 209 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
-  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 213 */ { kind: 'where', file, line: 196, column: 41, text: 'theirs == ring and from in members' },
-  /* 214 */ { kind: 'assign', file, line: 197, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 215 */ { kind: 'if', file, line: 198, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 216 */ { kind: 'if', file, line: 199, column: 12, text: 'members subset keys(reports)' },
-  /* 217 */ { kind: 'where', file, line: 201, column: 44, text: 'theirs == ring' },
-  /* 218 */ { kind: 'assign', file, line: 201, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 219 */ { kind: 'where', file, line: 202, column: 40, text: 'theirs == ring' },
-  /* 220 */ { kind: 'assign', file, line: 202, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 221 */ { kind: 'where', file, line: 203, column: 28, text: 'from in keys(reports)' },
-  /* 222 */ { kind: 'assign', file, line: 203, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 223 */ { kind: 'where', file, line: 204, column: 42, text: 'from in keys(reports)' },
-  /* 224 */ { kind: 'assign', file, line: 204, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 225 */ { kind: 'where', file, line: 209, column: 35, text: 'done and from in keys(reports)' },
-  /* 226 */ { kind: 'assign', file, line: 210, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 227 */ { kind: 'if', file, line: 211, column: 12, text: 'from == self' },
-  /* 228 */ { kind: 'assign', file, line: 211, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 229 */ { kind: 'where', file, line: 213, column: 42, text: 'theirs == ring' },
-  /* 230 */ { kind: 'where', file, line: 214, column: 42, text: 'theirs == ring' },
-  /* 231 */ { kind: 'if', file, line: 214, column: 63, text: 'fencer == self' },
-  /* 232 */ { kind: 'where', file, line: 217, column: 30, text: 'from in keys(reports)' },
-  /* 233 */ { kind: 'where', file, line: 227, column: 35, text: 'done' },
-  /* 234 */ { kind: 'where', file, line: 228, column: 34, text: 'done' },
-  /* 235 */ { kind: 'where', file, line: 229, column: 28, text: 'not unfencingFailed' },
-  /* 236 */ { kind: 'assign', file, line: 230, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 237 */ { kind: 'where', file, line: 234, column: 28, text: 'from in keys(reports)' },
-  /* 238 */ { kind: 'assign', file, line: 235, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 239 */ { kind: 'where', file, line: 238, column: 42, text: 'theirs == ring' },
-  /* 240 */ { kind: 'where', file, line: 239, column: 42, text: 'theirs == ring' },
-  /* 241 */ { kind: 'if', file, line: 239, column: 63, text: 'fencer == self' },
-  /* 242 */ { kind: 'where', file, line: 242, column: 30, text: 'from in keys(reports)' },
-  /* 243 */ { kind: 'if', file, line: 244, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 244 */ { kind: 'assign', file, line: 247, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 245 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
-  /* 246 */ { kind: 'assign', file, line: 251, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 247 */ { kind: 'assign', file, line: 252, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 248 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 116, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 118, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 250 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 132, column: 8, text: 'done and action != "on"' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 132, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 254 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 256 */ { kind: 'when', file, line: 272, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 257 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 258 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
-  /* 259 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 260 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 262 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
-  /* 264 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 266 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 267 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 277 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 278 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 281 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 282 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'phase == Acting' },
-  /* 285 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 71, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
+  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
+  /* 38 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 47, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 69, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 74, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 76, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 78, column: 8, text: 'not aborted' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
+  /* 50 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 114, column: 8, text: 'node == self' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 8, text: 'self in nodes' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 52, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 55, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 59 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 73, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 61 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 108, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 113, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 124, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 133, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 134, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 143, column: 10, text: 'n in keys(before.hosts)' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 149, column: 17, text: 'n in keys(reports)' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 154, column: 8, text: 'given.hosts != before.hosts' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 71 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 159, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 41, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 47, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 48, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 49, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 50, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 85 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 58, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 59, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 64, column: 8, text: 'self == senior()' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 86, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 87, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 88, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 90, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 98, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 98, column: 75, text: 'partial := true', field: 'partial' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 99, column: 5, text: 'locks := kept', field: 'locks' },
+  /* 95 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 100, column: 8, text: 'exists _, lock in locks: lock.since == None' },
+  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 104, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 105, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 111, column: 10, text: 'cleanup.refresh and locks != {}', reason: 'no lock is refreshed' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 34, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 35, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 40, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'remotes != {} and idle()' },
+  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 57, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'aborted' },
+  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 59, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 60, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 61, column: 8, text: 'aborted and not underWay()' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 62, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 110 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 63, column: 11, text: 'aborted and not underWay()' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 64, column: 8, text: 'aborted' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 7, text: 'due := {}', field: 'due' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 68, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 115 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 71, column: 11, text: 'next != []' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 5, text: 'due := {}', field: 'due' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 92, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 118 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 103, column: 21, text: 'isFull(h)' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 103, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 120 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 111, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 116, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 123, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 124, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 126 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 137, column: 11, text: 'unblockedLasting() != {}' },
+  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 158, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 159, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 193, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 195, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 5, text: 'steps := next', field: 'steps' },
+  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'awaitingNodes' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'away != {}' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'not urgent' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'doubted != {}' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'not partial' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 210, column: 8, text: 'not urgent' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 211, column: 8, text: 'not urgent' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 217, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 10, text: 'vacant[ticket] and not done' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 44, text: 'partial := true', field: 'partial' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 43, text: 'partial := true', field: 'partial' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 8, text: 'exists _, s in steps: mayEnablePromotion(s.command, cib)' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 67, text: 'partial := true', field: 'partial' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'not urgent' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 12, text: 'remotes != {}' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'h in remotes' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 8, text: 'route != None' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 175 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 296, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 297, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 304, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 305, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 74, text: 'partial := true', field: 'partial' },
+  /* 186 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 316, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 69, text: 'partial := true', field: 'partial' },
+  /* 189 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 323, column: 29, text: 'exposed' },
+  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 323, column: 43, text: 'Some(h) == place()' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 328, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 330, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 9, text: 'released := true', field: 'released' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 342, column: 8, text: 'Some(host) == place()' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 342, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 347, column: 8, text: 'Some(host) == place()' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 355, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 355, column: 42, text: 'partial := true', field: 'partial' },
+  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 356, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 201 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 358, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 360, column: 9, text: 'partial := true', field: 'partial' },
+  /* 203 */ { kind: 'assign', file, line: 188, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 204 */ { kind: 'assign', file, line: 189, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
+  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 214 */ { kind: 'where', file, line: 196, column: 41, text: 'theirs == ring and from in members' },
+  /* 215 */ { kind: 'assign', file, line: 197, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 216 */ { kind: 'if', file, line: 198, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 217 */ { kind: 'if', file, line: 199, column: 12, text: 'members subset keys(reports)' },
+  /* 218 */ { kind: 'where', file, line: 201, column: 44, text: 'theirs == ring' },
+  /* 219 */ { kind: 'assign', file, line: 201, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 220 */ { kind: 'where', file, line: 202, column: 40, text: 'theirs == ring' },
+  /* 221 */ { kind: 'assign', file, line: 202, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 222 */ { kind: 'where', file, line: 203, column: 28, text: 'from in keys(reports)' },
+  /* 223 */ { kind: 'assign', file, line: 203, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 224 */ { kind: 'where', file, line: 204, column: 42, text: 'from in keys(reports)' },
+  /* 225 */ { kind: 'assign', file, line: 204, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 226 */ { kind: 'where', file, line: 209, column: 35, text: 'done and from in keys(reports)' },
+  /* 227 */ { kind: 'assign', file, line: 210, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 228 */ { kind: 'if', file, line: 211, column: 12, text: 'from == self' },
+  /* 229 */ { kind: 'assign', file, line: 211, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 230 */ { kind: 'where', file, line: 213, column: 42, text: 'theirs == ring' },
+  /* 231 */ { kind: 'where', file, line: 214, column: 42, text: 'theirs == ring' },
+  /* 232 */ { kind: 'if', file, line: 214, column: 63, text: 'fencer == self' },
+  /* 233 */ { kind: 'where', file, line: 217, column: 30, text: 'from in keys(reports)' },
+  /* 234 */ { kind: 'where', file, line: 227, column: 35, text: 'done' },
+  /* 235 */ { kind: 'where', file, line: 228, column: 34, text: 'done' },
+  /* 236 */ { kind: 'where', file, line: 229, column: 28, text: 'not unfencingFailed' },
+  /* 237 */ { kind: 'assign', file, line: 230, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 238 */ { kind: 'where', file, line: 234, column: 28, text: 'from in keys(reports)' },
+  /* 239 */ { kind: 'assign', file, line: 235, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 240 */ { kind: 'where', file, line: 238, column: 42, text: 'theirs == ring' },
+  /* 241 */ { kind: 'where', file, line: 239, column: 42, text: 'theirs == ring' },
+  /* 242 */ { kind: 'if', file, line: 239, column: 63, text: 'fencer == self' },
+  /* 243 */ { kind: 'where', file, line: 242, column: 30, text: 'from in keys(reports)' },
+  /* 244 */ { kind: 'if', file, line: 244, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 245 */ { kind: 'assign', file, line: 247, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 246 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
+  /* 247 */ { kind: 'assign', file, line: 251, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 248 */ { kind: 'assign', file, line: 252, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 119, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 121, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 135, column: 8, text: 'done and action != "on"' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 135, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 254 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 257 */ { kind: 'when', file, line: 272, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 258 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 259 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
+  /* 260 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
+  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 272 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 284 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'phase == Acting' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 71, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3523,7 +3530,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '0d382ee8df46dd2e848d5259555436f3f94f869efbdde60ce612933895a5514e',
+  hash: '33900042027a8b3be742718827bed6fff0e5b0c32a313abf90bacdd077cd768f',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

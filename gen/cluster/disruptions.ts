@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'a1d13f06f67b23e223b2f24a9ded437e102a4947c72d591b4a3a41c905d88956',
+  hash: 'a883e59399cbe2af8367af315f15c7ebc0089022383305197e4d9ae11c13b544',
   config: settings.fields,
   phases: [],
   state: rules.state,

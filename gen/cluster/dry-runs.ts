@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'df2357debb097843c8bc86fbead21b55201b135068a7c1167b4304ad2cab4a89',
+  hash: '0826ef37fe5b2bd76edafd84f1f9370185cba600bd61e2345235608b0e15eede',
   config: settings.fields,
   phases: [],
   state: rules.state,

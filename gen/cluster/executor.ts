@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'bfe349ef9f39ee7829efc67a21b207a56f3a817152bb79374d1c36893bf0c1e2',
+  hash: 'bf01284ee7d9df38d763b07a7461ac3585f504fb4b4071dc48e7bce242f5d2cb',
   config: settings.fields,
   phases: [],
   state: rules.state,

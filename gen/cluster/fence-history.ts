@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'edb939d998c0415b456644429bbdf3d6f948c9d3c3a9fa47c6fc2c7e7ea760ed',
+  hash: '1c2667a74f59103d0406f61330308a7d8d08c60b193507a9971065412e6fd207',
   config: settings.fields,
   phases: [],
   state: rules.state,

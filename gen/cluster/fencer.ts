@@ -926,7 +926,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '2aa2b3a67e7bca8e4ffbf5d72bc4ee393a88fc1b36c06ee5f00d821cd208a079',
+  hash: '8ba6575a97bc3c715c624ce4929f727fb46cf212b61a4b38c835d4c5e8b9a9d3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '252ea74a5a2e83425ac0dc45241d8374e08831e8a25a574688fff79c56b9cf69',
+  hash: 'ce1dae30b6057b67a29686d6fb936451ba15f516b0781e5ea432dfdb426c922d',
   config: settings.fields,
   phases: [],
   state: rules.state,

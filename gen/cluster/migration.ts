@@ -7,6 +7,7 @@ import {
   dropKeys,
   emptyMap,
   emptySet,
+  first,
   get,
   given,
   has,
@@ -28,6 +29,8 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 import {
   type Job,
   type Own,
+  awaitsReload,
+  historyOf,
   isObsolete,
   lastAction,
   mayRun,
@@ -38,6 +41,7 @@ import {
   valueOne,
   withOutcomes,
   withOutdatedParameters,
+  withReloadDue,
 } from '../cluster/outcomes.ts'
 import { withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
@@ -79,7 +83,7 @@ const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:255)
+ * (spec/cluster/migration.mu:259)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -338,8 +342,9 @@ export function continuations(steps: SortedMap<number, Step>, job: Job, source: 
 
 /**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
- * partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:171)
+ * partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
+ * Satellites do not
+ * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:172)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -352,7 +357,9 @@ export function withSafeMigrations(cib: Cib): Cib {
   for (const node2 of cib.nodes.items) {
     barred = union(
       barred,
-      setOf<string>(nodeHistoryOf(node2).histories.items.filter(h => isObsolete(h, cib)).map(h => h.name)),
+      setOf<string>(
+        nodeHistoryOf(node2).histories.items.filter(h => isObsolete(h, cib) && !awaitsReload(h, cib)).map(h => h.name),
+      ),
     )
   }
   return withoutMigrationOf(cib, barred)
@@ -362,12 +369,12 @@ export function withSafeMigrations(cib: Cib): Cib {
  * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
  * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
  * copy. If the guest did arrive there, the probes for a resource in doubt find it.
- * (spec/cluster/migration.mu:184)
+ * (spec/cluster/migration.mu:186)
  */
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '186:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '188:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -384,8 +391,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '196:39'), alter(own, { histories })),
-          '196:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '198:39'), alter(own, { histories })),
+          '198:7',
         ),
       })
     }
@@ -393,7 +400,7 @@ export function withoutOldRoutes(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/migration.mu:200 */
+/** spec/cluster/migration.mu:202 */
 export function hasOldRoute(history: History, cib: Cib): boolean {
   return history.outcomes.items.some(
     o => o.latest &&
@@ -406,7 +413,7 @@ export function hasOldRoute(history: History, cib: Cib): boolean {
   )
 }
 
-/** spec/cluster/migration.mu:208 */
+/** spec/cluster/migration.mu:210 */
 export function endsInMigration(history: History): boolean {
   const o = lastAction(history.outcomes)
   if (o !== null) return o.task === 'migrate_to' || o.task === 'migrate_from' && showsFailure(o)
@@ -415,13 +422,15 @@ export function endsInMigration(history: History): boolean {
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:214)
+ * (spec/cluster/migration.mu:216)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
   for (const node of cib.nodes.items) {
     for (const h of nodeHistoryOf(node).histories.items) {
-      const changed = h.outcomes.items.some(o => o.interval === 0 && !o.latest && o.parameters !== 'Same')
+      const changed = h.outcomes.items.some(
+        o => o.interval === 0 && !o.latest && o.parameters !== 'Same' && o.parameters !== 'Reloadable'
+      )
       if (changed && mayRun(h.outcomes)) {
         barred = union(barred, setOf<string>([h.name]))
       }
@@ -434,21 +443,21 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
 /**
  * The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
  * restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
- * (spec/cluster/migration.mu:228)
+ * (spec/cluster/migration.mu:232)
  */
 export function deadlockedMigrations(transition: Transition): SortedSet<string> {
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '233:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '237:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '231:20').resource ?? 0, '231:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '235:20').resource ?? 0, '235:5').name),
   )
 }
 
 /**
  * Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
- * (spec/cluster/migration.mu:238)
+ * (spec/cluster/migration.mu:242)
  */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
   const transition = runScheduler(cib)
@@ -456,7 +465,7 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
   return size(barred) === 0 ? transition : runScheduler(withoutMigrationOf(cib, barred))
 }
 
-/** spec/cluster/migration.mu:244 */
+/** spec/cluster/migration.mu:248 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -471,35 +480,39 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:258) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:262) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '260:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '264:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:264 */
+/** spec/cluster/migration.mu:268 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '266:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '267:24').place ?? 0, '267:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '270:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '271:24').place ?? 0, '271:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:271)
+ * (spec/cluster/migration.mu:275)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
-  const old = cib.nodes.items.some(
-    n => n.name === route.source &&
-      nodeHistoryOf(n).histories.items.some(h => h.name === job.name && isObsolete(h, cib))
-  )
+  const source = first(
+    new List<Own>(cib.nodes.items.filter(n => n.name === route.source).map(n => nodeHistoryOf(n))),
+  ) ??
+    own
+  const old = historyOf(source, job)
   const outcomes = new List<Outcome>(
     outcomesOf(own, job).items.map(o => o.status === -1 ? alter(o, { source: route.source, target: route.target }) : o),
   )
   const now = withOutcomes(own, job, outcomes)
-  return old ? withOutdatedParameters(now, setOf<string>([job.name])) : now
+  if (awaitsReload(old, cib)) {
+    return withReloadDue(now, job)
+  }
+  return isObsolete(old, cib) ? withOutdatedParameters(now, setOf<string>([job.name])) : now
 }

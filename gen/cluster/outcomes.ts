@@ -738,10 +738,20 @@ export function isObsolete(h: History, cib: Cib): boolean {
   return mayRun(h.outcomes) && (h.changedSinceStart !== null || !hasConfiguredAgent(h, cib))
 }
 
+/** Whether a reload would bring the resource up to date. (spec/cluster/outcomes.mu:400) */
+export function awaitsReload(h: History, cib: Cib): boolean {
+  return mayRun(h.outcomes) && h.changedSinceStart === 'Reloadable' && hasConfiguredAgent(h, cib)
+}
+
+/** spec/cluster/outcomes.mu:402 */
+export function withReloadDue(own: Own, job: Job): Own {
+  return withHistory(own, job, alter(historyOf(own, job), { changedSinceStart: 'Reloadable' }))
+}
+
 /**
  * Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
  * otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
- * (spec/cluster/outcomes.mu:401)
+ * (spec/cluster/outcomes.mu:407)
  */
 export function withoutMonitor(own: Own, job: Job): Own {
   const all = outcomesOf(own, job)
@@ -751,16 +761,16 @@ export function withoutMonitor(own: Own, job: Job): Own {
       max(
         concat(
           List.of<number>(0),
-          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '405:79')))),
+          new List<number>(indices(all).items.filter(i => isActionEntry(itemAt(all, i, '411:79')))),
         ),
-        '405:24',
+        '411:24',
       ),
     ).items.filter(o => isOfMonitor(o, job)),
   )
   const recovered = size(current) > 1 &&
-    itemAt(current, 0, '409:27').latest &&
-    itemAt(current, 1, '409:56').status === 0 &&
-    !showsFailure(itemAt(current, 1, '409:100'))
+    itemAt(current, 0, '415:27').latest &&
+    itemAt(current, 1, '415:56').status === 0 &&
+    !showsFailure(itemAt(current, 1, '415:100'))
   const kept = new List<Outcome>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,
@@ -771,12 +781,12 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
 }
 
-/** spec/cluster/outcomes.mu:418 */
+/** spec/cluster/outcomes.mu:424 */
 export function isOfMonitor(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:421) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:427) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -791,13 +801,13 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:432)
+ * (spec/cluster/outcomes.mu:438)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:445) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:451) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
@@ -806,7 +816,7 @@ export function busy(node: NodeEntry): boolean {
 
 /**
  * Whether a recurring monitor has found the resource running, as after a start by hand.
- * (spec/cluster/outcomes.mu:451)
+ * (spec/cluster/outcomes.mu:457)
  */
 export function isSeenRunning(entries: List<Outcome>): boolean {
   return entries.items.some(o => isMonitorEntry(o) && o.status === 0 && among<number>(o.code, 0, 8))
@@ -814,7 +824,7 @@ export function isSeenRunning(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
- * (spec/cluster/outcomes.mu:455)
+ * (spec/cluster/outcomes.mu:461)
  */
 export function runs(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -831,7 +841,7 @@ export function runs(entries: List<Outcome>): boolean {
 
 /**
  * Whether the resource is running, or a failed or pending action may have left it running.
- * (spec/cluster/outcomes.mu:466)
+ * (spec/cluster/outcomes.mu:472)
  */
 export function mayRun(entries: List<Outcome>): boolean {
   return isSeenRunning(entries) ||
@@ -846,14 +856,14 @@ export function mayRun(entries: List<Outcome>): boolean {
     )
 }
 
-/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:476) */
+/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:482) */
 export function mayStillBePromoted(entries: List<Outcome>): boolean {
   const o = lastAction(entries)
   if (o !== null) return o.task === 'demote' && showsFailure(o)
   return false
 }
 
-/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:482) */
+/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:488) */
 export function jobFor(h: History, task: string, timeout: number): Job {
   return Job$({
     name: h.name,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '91ce89047c5cbb55126347477b35efe971436572e8194501af7fa6aeed53f624',
+  hash: '795bc79c7aaba0849579b00f4897f9a809a4b6eaf91d92434299fe2626dd9a54',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

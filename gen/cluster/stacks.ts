@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'effdc7d93eb1e5f338fb4afa5485c785bd7843099a600f7d8c4a5cfb26b76ee3',
+  hash: 'b58cdbc5d8d42abae45478828835679195d20af2b14aedf4b12e6ea444ed6481',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -35,8 +35,8 @@ import {
   sorted,
   withAgentResult,
   withFailuresCleared,
-  withHistory,
   withPendingOperation,
+  withReloadDue,
   withoutHistory,
   withoutMonitor,
 } from '../cluster/outcomes.ts'
@@ -93,13 +93,15 @@ export type Request = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
- * `failed` the defects that made an operation fail. (spec/survival/reaction.mu:30)
+ * `failed` the defects that made an operation fail. `reloadsDue` lists the resources that migrated instead of reloading.
+ * (spec/survival/reaction.mu:30)
  */
 export type Round = Rec & {
   readonly at: Situation
   readonly done: List<Deed>
   readonly unanswered: SortedSet<Request>
   readonly failed: SortedSet<Defect>
+  readonly reloadsDue: SortedSet<string>
 }
 
 export const PlanShape: RecordShape = {
@@ -135,12 +137,13 @@ export const RoundShape: RecordShape = {
     { name: 'done', shape: { kind: 'list', of: DeedShape } },
     { name: 'unanswered', shape: { kind: 'set', of: RequestShape } },
     { name: 'failed', shape: { kind: 'set', of: DefectShape } },
+    { name: 'reloadsDue', shape: { kind: 'set', of: { kind: 'text' } } },
   ],
 }
 
 const Plan$ = maker<Plan>('steps', 'survey')
 const Releases$ = maker<Deed>('kind', 'host')
-const Round$ = maker<Round>('at', 'done', 'unanswered', 'failed')
+const Round$ = maker<Round>('at', 'done', 'unanswered', 'failed', 'reloadsDue')
 const Request$ = maker<Request>('host', 'on')
 const Defect$ = maker<Defect>('name', 'host', 'task')
 const Copy$ = maker<Copy>('name', 'host')
@@ -149,7 +152,7 @@ const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const defaultPromotionScore: number = 5
 
-/** spec/survival/reaction.mu:37 */
+/** spec/survival/reaction.mu:38 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
   const steps = mapValues(executableSteps(transition), (s, id) => withGuestFencing(transition.work, id, s))
@@ -159,7 +162,7 @@ export function planOf(cib: Cib): Plan {
 
 /**
  * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
- * Those are omitted. (spec/survival/reaction.mu:46)
+ * Those are omitted. (spec/survival/reaction.mu:47)
  */
 export function executableSteps(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -167,7 +170,7 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
   let left: SortedMap<number, Step> = dropKeys(all, stuck)
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0; turn++) {
-    round(turn, 100000, '51:3')
+    round(turn, 100000, '52:3')
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
@@ -176,16 +179,16 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
 
 /**
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
- * changed to record that. (spec/survival/reaction.mu:60)
+ * changed to record that. (spec/survival/reaction.mu:61)
  */
 export function withGuestFencing(work: Work_, id: number, step: Step): Step {
-  const action = itemAt(work.actions, id, '61:16')
+  const action = itemAt(work.actions, id, '62:16')
   return action.task === 'Fence' && action.pseudo
     ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:67) */
+/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:68) */
 export function changesState(action: Deed): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
@@ -197,7 +200,7 @@ export function changesState(action: Deed): boolean {
 
 /**
  * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
- * (spec/survival/reaction.mu:74)
+ * (spec/survival/reaction.mu:75)
  */
 export function maxTransitions(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
@@ -205,7 +208,7 @@ export function maxTransitions(cib: Cib): number {
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:78)
+ * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:79)
  */
 export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let result: Round = Round$({
@@ -213,14 +216,15 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
     done: List.of<Deed>(),
     unanswered: emptySet<Request>(),
     failed: emptySet<Defect>(),
+    reloadsDue: emptySet<string>(),
   })
   let left: SortedMap<number, Step> = plan.steps
   let stuck: SortedSet<number> = emptySet<number>()
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0 && size(result.failed) === 0; turn++) {
-    round(turn, 100000, '83:3')
+    round(turn, 100000, '84:3')
     for (const id of ready.items) {
-      const action = valueAt(left, id, '85:13').deed
+      const action = valueAt(left, id, '86:13').deed
       matched: {
         if (action.kind === 'Fences') {
           const { host: h, action: fenceAction } = action
@@ -249,7 +253,7 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
 /**
  * The part of a plan that the controller executes before it runs the scheduler again: the clearing of fail counts, or else the probes that
  * make promotion scores count, if the plan does more than start resources (see `cluster/probes-first`).
- * (spec/survival/reaction.mu:104)
+ * (spec/survival/reaction.mu:105)
  */
 export function firstPartOf(plan: Plan, cib: Cib): Plan {
   const clearings = clearingsIn(plan.steps, cib)
@@ -268,11 +272,12 @@ export function firstPartOf(plan: Plan, cib: Cib): Plan {
 /**
  * Whether the controller computes another transition after this one without a further event, as `cluster/controller/transition` does.
  * It does not if all went as planned. The scheduler may then still have actions, which wait for the next event.
- * (spec/survival/reaction.mu:114)
+ * (spec/survival/reaction.mu:115)
  */
 export function causesTransition(before2: Cib, result: Round): boolean {
   const cib = result.at.cib
   return size(result.failed) !== 0 ||
+    size(result.reloadsDue) !== 0 ||
     size(result.unanswered) !== 0 ||
     !same(
       new List<List<Promotion>>(before2.nodes.items.map(n => n.promotions)),
@@ -291,13 +296,13 @@ export function causesTransition(before2: Cib, result: Round): boolean {
     )
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:137) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:139) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:143) */
+/** Executes one action, and records its result. (spec/survival/reaction.mu:145) */
 export function applyAction(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
@@ -313,6 +318,11 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
       result2 = alter(result2, { failed: union(result2.failed, setOf<Defect>([defect])) })
     } else if (job.task !== 'migrate_to') {
       result2 = alter(result2, { at: applySuccess(cluster, h, known, survey) })
+      if (job.task === 'migrate_from' && has(result2.reloadsDue, job.name)) {
+        result2 = alter(result2, { at: storeHistory(result2.at, h, withReloadDue(historyAt(result2.at, h), known)) })
+      }
+    } else if (isReloadDue(historyOf(sorted(historyAt(cluster, h)), known))) {
+      result2 = alter(result2, { reloadsDue: union(result2.reloadsDue, setOf<string>([job.name])) })
     }
   } else if (action.kind === 'Ends') {
     const { host: h2, job: job2 } = action
@@ -341,7 +351,7 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:176)
+ * (spec/survival/reaction.mu:183)
  */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
@@ -349,7 +359,7 @@ export function taskOf(job: Job): string {
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:179)
+ * (spec/survival/reaction.mu:186)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -379,30 +389,30 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:197) */
+/** A node's operation history. (spec/survival/reaction.mu:204) */
 export function historyAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '197:74'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '204:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:200) */
+/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:207) */
 export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:204)
+ * (spec/survival/reaction.mu:211)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '205:14')
+  const node = itemAt(cluster2.cib.nodes, h, '212:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '206:3',
+        '213:3',
       ),
     }),
   })
@@ -411,7 +421,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:212)
+ * anonymous clones too. (spec/survival/reaction.mu:219)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -425,29 +435,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:222)
+ * (spec/survival/reaction.mu:229)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '224:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '231:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '226:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '233:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '230:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '237:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:234 */
+/** spec/survival/reaction.mu:241 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -456,11 +466,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '236:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '243:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '235:3',
+        '242:3',
       ),
     }),
   })
@@ -469,7 +479,7 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:243)
+ * (spec/survival/reaction.mu:250)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
@@ -497,23 +507,29 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
+/** spec/survival/reaction.mu:266 */
+export function isReloadDue(history: History): boolean {
+  return history.changedSinceStart === 'Reloadable' ||
+    history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')
+}
+
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:260)
+ * (spec/survival/reaction.mu:271)
  */
 export function keepingReload(own: Own, job: Job): Own {
   const history = historyOf(own, job)
   if (job.task !== 'demote' || !history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')) {
     return own
   }
-  return withHistory(own, job, alter(history, { changedSinceStart: 'Reloadable' }))
+  return withReloadDue(own, job)
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:269) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:280) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '271:16')
+    const node = itemAt(cluster2.cib.nodes, h, '282:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -521,7 +537,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '273:7',
+            '284:7',
           ),
         }),
       })
@@ -532,7 +548,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:279)
+ * (spec/survival/reaction.mu:290)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -541,9 +557,9 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '280:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '291:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '282:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '293:14').promotions.items.filter(
               p => p.name !== job.name ||
                 p.number !== job.number ||
                 p.score < 0 ||
@@ -551,7 +567,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
             ),
           ),
         }),
-        '280:3',
+        '291:3',
       ),
     }),
   })
@@ -561,7 +577,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:291)
+ * (spec/survival/reaction.mu:302)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -572,13 +588,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '294:14',
+      '305:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '296:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '307:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '297:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '308:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -586,13 +602,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '298:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '309:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '299:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '310:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '298:7',
+            '309:7',
           ),
         }),
       })
@@ -604,7 +620,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:308)
+ * (spec/survival/reaction.mu:319)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
@@ -620,11 +636,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '315:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '326:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:319 */
+/** spec/survival/reaction.mu:330 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

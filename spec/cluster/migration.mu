@@ -10,8 +10,8 @@
 /// and stop it. A migration therefore begins with the operation `expect` on the target, which records them there (see
 /// `cluster/agent-calls`). `MigrationRedefined` checks that.
 
-use cluster/outcomes: Job, NodeHistory, isObsolete, lastAction, showsFailure, mayRun, outcomesOf,
-  withOutdatedParameters, nodeHistoryOf, sameResource, valueOne, withOutcomes
+use cluster/outcomes: Job, NodeHistory, awaitsReload, historyOf, withReloadDue, isObsolete, lastAction, showsFailure,
+  mayRun, outcomesOf, withOutdatedParameters, nodeHistoryOf, sameResource, valueOne, withOutcomes
 use cluster/recovery: lineage
 use cluster/steps: Step, hostOf, jobOf, probedResource, runScheduler, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
@@ -166,14 +166,16 @@ fn continuations(steps: map<int, Step>, job: Job, source: int?): set<int> =
   }
 
 /// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
-/// partition that has just lost the ticket. A resource with changed parameters or another agent must restart anyway. Satellites do not
+/// partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
+/// Satellites do not
 /// record migrations, so nothing migrates in a cluster that has any.
 fn withSafeMigrations(cib: Cib): Cib {
   if migratable(cib) == {} { return cib }
   var barred = dependentsOfAll(cib, dependencies(cib))
   if exists node in cib.nodes: isSatellite(node) { barred := migratable(cib) }
   for node in cib.nodes {
-    barred := barred + { h.name for h in nodeHistoryOf(node).histories where isObsolete(h, cib) }
+    barred :=
+      barred + { h.name for h in nodeHistoryOf(node).histories where isObsolete(h, cib) and not awaitsReload(h, cib) }
   }
   return withoutMigrationOf(cib, barred)
 }
@@ -215,7 +217,9 @@ fn withSafeMigrationsByDigest(cib: Cib): Cib {
   var barred: set<text> = {}
   for node in cib.nodes {
     for h in nodeHistoryOf(node).histories {
-      let changed = exists o in h.entries: o.interval == 0 and not o.isLastFailure and o.parameters != Same
+      let changed =
+        exists o in h.entries:
+          o.interval == 0 and not o.isLastFailure and o.parameters != Same and o.parameters != Reloadable
       if changed and mayRun(h.entries) { barred := barred + { h.name } }
     }
   }
@@ -269,13 +273,13 @@ fn routeOf(work: SchedulerState, r: int): Route =
 
 /// Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
 fn withMigrationRoute(own: NodeHistory, job: Job, route: Route, cib: Cib): NodeHistory {
-  let old =
-    exists n in cib.nodes:
-      n.name == route.source and exists h in nodeHistoryOf(n).histories: h.name == job.name and isObsolete(h, cib)
+  let source = first([nodeHistoryOf(n) for n in cib.nodes where n.name == route.source]) ?? own
+  let old = historyOf(source, job)
   let outcomes = [
     if o.status == -1 then o with { source: Some(route.source), target: Some(route.target) } else o
     for o in outcomesOf(own, job)
   ]
   let now = withOutcomes(own, job, outcomes)
-  return if old then withOutdatedParameters(now, { job.name }) else now
+  if awaitsReload(old, cib) { return withReloadDue(now, job) }
+  return if isObsolete(old, cib) then withOutdatedParameters(now, { job.name }) else now
 }

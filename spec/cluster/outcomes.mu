@@ -396,6 +396,12 @@ fn hasConfiguredAgent(h: History, cib: Cib): bool =
 fn isObsolete(h: History, cib: Cib): bool =
   mayRun(h.entries) and (h.changedSinceStart != None or not hasConfiguredAgent(h, cib))
 
+/// Whether a reload would bring the resource up to date.
+fn awaitsReload(h: History, cib: Cib): bool =
+  mayRun(h.entries) and h.changedSinceStart == Some(Reloadable) and hasConfiguredAgent(h, cib)
+fn withReloadDue(own: NodeHistory, job: Job): NodeHistory =
+  withHistory(own, job, historyOf(own, job) with { changedSinceStart: Some(Reloadable) })
+
 /// Records that a recurring monitor is cancelled. If it has recovered from the last failure, that record goes too, since it would
 /// otherwise count again. A failure that stays is followed by a cancelled entry, which tells the scheduler that the monitor has ended.
 fn withoutMonitor(own: NodeHistory, job: Job): NodeHistory {

@@ -1,12 +1,12 @@
 /// One transition of a cluster: the scheduler's plan, and the result of executing it. Every action succeeds unless an injected fault
 /// affects it.
 
-use cluster/outcomes: historyOf, isActionEntry, withHistory, AgentResult, Job, NodeHistory, withAgentResult,
+use cluster/outcomes: historyOf, isActionEntry, withReloadDue, AgentResult, Job, NodeHistory, withAgentResult,
   withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
 use cluster/probes-first: onlyStarts
 use cluster/steps: StepCommand, Step, clearingsIn, mayEnablePromotion, necessaryFor, revealsPromotionScore, stepsIn
-use policy/cib: Cib, Promotion
+use policy/cib: Cib, History, Promotion
 use policy/constraints/unowned: oppositesIn
 use policy/scheduler: Transition, schedule
 use policy/unpack/nodes: isSatellite
@@ -26,12 +26,13 @@ type ResourceOnNode as "Copy" = { name: text, host: int }
 type FencingRequest as "Request" = { host: int, on: bool }
 
 /// The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
-/// `failed` the defects that made an operation fail.
+/// `failed` the defects that made an operation fail. `reloadsDue` lists the resources that migrated instead of reloading.
 type TransitionResult as "Round" = {
   cluster as "at": ClusterState,
   done: list<StepCommand>,
   unanswered: set<FencingRequest>,
-  failed: set<Defect>
+  failed: set<Defect>,
+  reloadsDue: set<text>
 }
 
 fn planOf(cib: Cib): Plan {
@@ -76,7 +77,7 @@ fn maxTransitions(cib: Cib): int = 12 + 2 * size(cib.nodes)
 /// Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
 /// for it. Unfencing fails only if, in addition, some device is unresponsive.
 fn executePlan(given: ClusterState, plan: Plan, fencer: Fencer): TransitionResult {
-  var result = TransitionResult(cluster: given, done: [], unanswered: {}, failed: {})
+  var result = TransitionResult(cluster: given, done: [], unanswered: {}, failed: {}, reloadsDue: {})
   var left = plan.steps
   var stuck: set<int> = {}
   var ready = readyIn(left, stuck)
@@ -115,6 +116,7 @@ fn causesTransition(before: Cib, result: TransitionResult): bool {
   let cib = result.cluster.cib
   return
     result.failed != {}
+      or result.reloadsDue != {}
       or result.unanswered != {}
       or [n.promotions for n in before.nodes] != [n.promotions for n in cib.nodes]
       or exists action in result.done:
@@ -153,6 +155,11 @@ fn applyAction(inout result: TransitionResult, action: StepCommand, survey: Surv
         result.failed := result.failed + { defect }
       } else if job.task != "migrate_to" {
         result.cluster := applySuccess(cluster, h, known, survey)
+        if job.task == "migrate_from" and job.name in result.reloadsDue {
+          result.cluster := storeHistory(result.cluster, h, withReloadDue(historyAt(result.cluster, h), known))
+        }
+      } else if isReloadDue(historyOf(sorted(historyAt(cluster, h)), known)) {
+        result.reloadsDue := result.reloadsDue + { job.name }
       }
     }
     CancelOperation(h, job) => result.cluster := storeHistory(
@@ -256,13 +263,17 @@ fn applySuccess(given: ClusterState, h: int, job: Job, survey: Survey): ClusterS
   }
 }
 
+fn isReloadDue(history: History): bool =
+  history.changedSinceStart == Some(Reloadable)
+    or exists o in history.entries: isActionEntry(o) and o.parameters == Reloadable
+
 /// A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
 fn keepingReload(own: NodeHistory, job: Job): NodeHistory {
   let history = historyOf(own, job)
   if job.task != "demote" or no o in history.entries: isActionEntry(o) and o.parameters == Reloadable {
     return own
   }
-  return withHistory(own, job, history with { changedSinceStart: Some(Reloadable) })
+  return withReloadDue(own, job)
 }
 
 /// Marks the remote node of this name as online.

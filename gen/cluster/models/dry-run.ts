@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'e81f9319cb9a924d22f36cff4839742c551d9421e593b0c4e2362ae1ffbf7274',
+  hash: '7738e913007a5fc544dd1b1d55cd3bdf640490343ab2bb61f54302843b76ae32',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '3232bbbeb309fc1de2af9848497b057b6ca839c7089c79fc1a9e63014acc3950',
+  hash: '9a019ffaac654b596a5400234db1e9b62e7eef8b928e109141ed4e3ba2785168',
   config: settings.fields,
   phases: [],
   state: rules.state,

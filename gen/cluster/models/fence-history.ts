@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '1291f34e1939141e66445edce188b64293b2713192b5aeeb2db492cd827cb73b',
+  hash: '37c8f2e222884398f79b7dccf25bec3f02a1f0619191eb3d5a3b132fbcb46a56',
   config: settings.fields,
   phases: [],
   state: rules.state,

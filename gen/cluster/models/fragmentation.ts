@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'f8ea15a4a758ec03a0ab88333d3dabacbbffbef8d1312435607cf881c52e58cb',
+  hash: '291f51862052d8ce006caa16a36fb8a334a68cff5cb3b88a24fd78263bff6b04',
   config: settings.fields,
   phases: [],
   state: rules.state,

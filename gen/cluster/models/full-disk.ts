@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'af8dbcdd707a6d0ae8137932d1b05c4026bc5542e451341f2b2db7bbe8f11a22',
+  hash: '269c2a804a85346a35284551730c3adbaed234fe40d24c627feba02459234ea2',
   config: settings.fields,
   phases: [],
   state: rules.state,

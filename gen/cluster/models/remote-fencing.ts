@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'e6fd88dad139eccf7c20e4bd9c536d09f1eaa1fca81ab3e40dc8070349c88c69',
+  hash: '6d71ddbe24b58aaa0412aac8c0f6879aa4d4390248f0953020930d3400f93a12',
   config: settings.fields,
   phases: [],
   state: rules.state,

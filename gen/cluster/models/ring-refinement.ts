@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'ddcbc1bc07692c842a0dea0f8ad30ce5085eb332bfdde180889ebc22c270287e',
+  hash: '9ddbdf838ad24f081d92d1f3a9b896b955b1043adac4723c8adce1cac5d80363',
   config: settings.fields,
   phases: [],
   state: rules.state,

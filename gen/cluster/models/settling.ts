@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'ff4a4c1f65441205e8330219ffff2109cca8f857fabc6b5d29f715613041d0f3',
+  hash: '109403cd8e8e4da02b372ab7cea257679da1521e185957028160eac681369dea',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '2225208d73b3e32251b9a471cb03b1ef3968fdf09aca377c69f92d568bfdaa99',
+  hash: '0ece925a943c51018428a1e7ed17018a031ef735c43bf5ae09d37c0a62a76109',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'c215183a8bc076f4bab6aa6c8d0903f99fbfb3c4d0c2c4123dd28be6cfb46a5e',
+  hash: '03196bd99aab2ef85a39e65548e08e9263815285453631b83ba95a0b1a700a34',
   config: settings.fields,
   phases: [],
   state: rules.state,

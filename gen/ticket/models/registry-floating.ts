@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'dea36e66035169347b5cade39ca8ffafba9aea3816ce06adcc87239a3ff4a13d',
+  hash: '04c3d647137b9190002a11a348a8971bffd03047669164210314fcc8a83204b5',
   config: settings.fields,
   phases: [],
   state: rules.state,

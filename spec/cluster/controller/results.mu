@@ -35,11 +35,14 @@ part of Controller {
           setHostHistory(h, withOutdatedParameters(hostHistory(h), { job.name }))
           if from == self { own := withOutdatedParameters(own, { job.name }) }
         }
-        // The scheduler drops a reload in favour of a demotion, which leaves the old parameters in use.
+        // The scheduler drops a reload in favour of a migration or a demotion, which leaves the old parameters in use.
         if job.task == "demote"
           and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)
           and not stopsLater(h, job) {
           abortTransition("a demotion has replaced a reload")
+        }
+        if job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) {
+          abortTransition("a migration has replaced a reload")
         }
         when job.task != "notify" else "its result is not recorded, so another transition would only repeat it"
         // The graph did not expect an action of an earlier transition, a failure, or a probe that finds the resource active.

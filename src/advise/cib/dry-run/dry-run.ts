@@ -222,7 +222,8 @@ function changesOf(
   const inPlace = (what: PlacementChange['what'], task: string): PlacementChange[] =>
     Object.entries(after).flatMap(([resource, { on }]) => {
       const nodes = on.filter(
-        node => before[resource]?.on?.includes(node) && ran.get(`${task} ${resource}`)?.includes(node),
+        node =>
+          (what === 'Reload' || before[resource]?.on?.includes(node)) && ran.get(`${task} ${resource}`)?.includes(node),
       )
       return nodes.length === 0 ? [] : { what, resource, nodes }
     })

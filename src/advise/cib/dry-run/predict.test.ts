@@ -136,3 +136,18 @@ test('a dry run only warns of a move that waits for the next event', async () =>
     warnings: expect.arrayContaining(['The next event would also cause this: Move other (a3).']),
   })
 })
+
+test('a resource with a reloadable change migrates live, and reloads on its target', async () => {
+  const standby: Fault = { at: 16_000, kind: 'standby', on: ['a2'], ms: 20_000 }
+  const reloading = cib.replace(/(id="guest".*?type=)"Service"/, '$1"Reloading"')
+  const { violation, log } = await play(
+    [maintenance, edit(13_000, 'reconfigure', 'guest'), standby],
+    predict,
+    reloading,
+  )
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(
+    /end of maintenance.*predicts: [^\n]*Migrate guest on (a\d)[^\n]*Reload guest on \1.*\1: reload-agent of guest done/s,
+  )
+  expect(log.match(/start of guest done/g)).toHaveLength(1)
+})
