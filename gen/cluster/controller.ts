@@ -191,6 +191,7 @@ import {
   migratable,
   routesOf,
   scheduleWithoutDeadlock,
+  stopsOn,
   withMigrationRoute,
   withReprobes,
   withSafeMigrations,
@@ -1155,7 +1156,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:118)
+ * (spec/cluster/controller/results.mu:111)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
@@ -1172,7 +1173,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:134)
+ * (spec/cluster/controller/results.mu:127)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
@@ -1811,7 +1812,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       36,
       job.task === 'demote' &&
         historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable' &&
-        !stopsLater(x, h, job),
+        !state.steps.values.some(s => stopsOn(s, job, h)),
     )) {
       abortTransition(x, 'a demotion has replaced a reload')
     }
@@ -1831,7 +1832,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
 
 /**
  * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:65)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:58)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
   const { state } = x
@@ -1843,7 +1844,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       first(
         new List<number>(
           indices(nodes).items.filter(
-            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:68:83').name === route.source
+            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:61:83').name === route.source
           ),
         ),
       ),
@@ -1876,13 +1877,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:82)
+ * (spec/cluster/controller/results.mu:75)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(45, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(46, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:85:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:78:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
     47,
@@ -1892,8 +1893,8 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:87:46')),
-            'spec/cluster/controller/results.mu:87:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:80:46')),
+            'spec/cluster/controller/results.mu:80:5',
           ),
         }),
       }),
@@ -1916,17 +1917,17 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:106) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:99) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
     50,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:107:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:100:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:109:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:102:13')
   finish(
     x,
     setOf<number>(
@@ -2910,19 +2911,9 @@ function hostHistory({ state }: ControllerReading, host: number): Own {
   return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '260:58'))
 }
 
-/** spec/cluster/controller/results.mu:56 */
-function stopsLater({ state }: ControllerReading, host: number, job: Job): boolean {
-  return state.steps.values.some(
-    s => given(
-      s.deed,
-      it => it.kind === 'Runs' ? it.host === host && it.job.task === 'stop' && sameResource(it.job, job) : false,
-    )
-  )
-}
-
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:126)
+ * (spec/cluster/controller/results.mu:119)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -3132,23 +3123,23 @@ const sites: readonly Site[] = [
   /* 33 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 34, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
   /* 34 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 14, text: 'from == self' },
   /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 36, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) and not stopsLater(h, job)' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) and no _, s in steps: stopsOn(s, job, Some(h))' },
   /* 37 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 44, column: 12, text: 'job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
   /* 38 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 47, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
   /* 39 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 49, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 69, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 74, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 76, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 78, column: 8, text: 'not aborted' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
-  /* 50 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 114, column: 8, text: 'node == self' },
-  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 62, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 67, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 42 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 69, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 71, column: 8, text: 'not aborted' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 71, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 76, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 46 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 77, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 80, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 85, column: 8, text: 'alive or over == {}' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'node == self' },
+  /* 50 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 100, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 107, column: 8, text: 'node == self' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
   /* 53 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
   /* 54 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 55 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
@@ -3345,10 +3336,10 @@ const sites: readonly Site[] = [
   /* 246 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
   /* 247 */ { kind: 'assign', file, line: 251, column: 9, text: 'awaitingNodes := false', field: 'waits' },
   /* 248 */ { kind: 'assign', file, line: 252, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 119, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 121, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 135, column: 8, text: 'done and action != "on"' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 135, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 112, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 128, column: 8, text: 'done and action != "on"' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 128, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
   /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
   /* 254 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
   /* 255 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
@@ -3530,7 +3521,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '33900042027a8b3be742718827bed6fff0e5b0c32a313abf90bacdd077cd768f',
+  hash: '0305b7949cf4ce8157c7cdf5d3e7166473019c52d09b045a020b195b4f2aea4a',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'bf01284ee7d9df38d763b07a7461ac3585f504fb4b4071dc48e7bce242f5d2cb',
+  hash: 'bc4c3e024b67e4868a1b71bea09bba6c73243d17b982a48322d2f3aa0b7d37b4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'b58cdbc5d8d42abae45478828835679195d20af2b14aedf4b12e6ea444ed6481',
+  hash: '3635007221ce07f535d2b0c9912fceffc00642231949b42a85a668995fd0ac5d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -154,16 +154,13 @@ fn isArriving(work: SchedulerState, host: int, probe: Job): bool =
 /// The steps that continue a migration after one of its halves has succeeded: `migrate_from`, and then the stop on the source. They run even
 /// after an abort, which must not leave the resource paused. Until that stop, the scheduler would neither migrate nor reload it.
 fn continuations(steps: map<int, Step>, job: Job, source: int?): set<int> =
-  {
-    id
-    for id, s in steps
-    where match s.command {
-      RunOperation(h, other) =>
-        job.task == "migrate_to" and other.task == "migrate_from" and other.name == job.name
-          or job.task == "migrate_from" and other.task == "stop" and sameResource(other, job) and Some(h) == source
-      _ => false
-    }
-  }
+  if job.task == "migrate_to" then arrivals(steps, job) else { id for id, s in steps where stopsOn(s, job, source) }
+fn arrivals(steps: map<int, Step>, job: Job): set<int> =
+  { id for id, s in steps where taskOf(s) == "migrate_from" and concerns(s, { job.name }) }
+fn stopsOn(step: Step, job: Job, host: int?): bool = match step.command {
+  RunOperation(h, other) => other.task == "stop" and sameResource(other, job) and Some(h) == host
+  _ => false
+}
 
 /// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
 /// partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.

@@ -5,6 +5,7 @@ import { cannotRun } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { packageScenarios } from './debian-package.ts'
 import { drbdScenarios } from './drbd.ts'
+import { firstCluster } from './first-cluster.ts'
 import { gfs2 } from './gfs2.ts'
 import { loadScenarios } from './load.ts'
 import { sbdScenarios } from './sbd.ts'
@@ -16,6 +17,7 @@ const scenarios: readonly Scenario[] = [
   ...systemdScenarios,
   ...loadScenarios,
   ...packageScenarios,
+  firstCluster,
   ...drbdScenarios,
   gfs2,
   ...sbdScenarios,

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '7738e913007a5fc544dd1b1d55cd3bdf640490343ab2bb61f54302843b76ae32',
+  hash: '56b018479a7a3992b9c8b51b417e4e6782cd83453eef58b84870126c137c6e23',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '9a019ffaac654b596a5400234db1e9b62e7eef8b928e109141ed4e3ba2785168',
+  hash: '205b07c4ef730930e90a858c24c471c17f90ee1c2a4f02662bafed2708d01222',
   config: settings.fields,
   phases: [],
   state: rules.state,

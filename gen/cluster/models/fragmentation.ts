@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '291f51862052d8ce006caa16a36fb8a334a68cff5cb3b88a24fd78263bff6b04',
+  hash: 'cf7aaafa3b35fe179976c7cd21488bbbae67947b8ccf9a9d12253d90a09c2aba',
   config: settings.fields,
   phases: [],
   state: rules.state,

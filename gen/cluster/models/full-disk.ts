@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '269c2a804a85346a35284551730c3adbaed234fe40d24c627feba02459234ea2',
+  hash: 'de20f86e59a0cecd24b882821c96e95662af92eae8a70b7dfea13f7f5f295c44',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '6d71ddbe24b58aaa0412aac8c0f6879aa4d4390248f0953020930d3400f93a12',
+  hash: 'cf385dd92cb409b6c86dce12379a4b95722d4ba799449b9cf134bc31b6c5a9a0',
   config: settings.fields,
   phases: [],
   state: rules.state,

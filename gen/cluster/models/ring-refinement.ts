@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '9ddbdf838ad24f081d92d1f3a9b896b955b1043adac4723c8adce1cac5d80363',
+  hash: '86ab70abffd218e2e622e9db99f476dbd9a4425b7d63c54f51b88de6069152d5',
   config: settings.fields,
   phases: [],
   state: rules.state,

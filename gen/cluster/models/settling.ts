@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '109403cd8e8e4da02b372ab7cea257679da1521e185957028160eac681369dea',
+  hash: '4fa0aeafe639b85b370806478399ca3478cfdabf4ab618604b68648cbcc2efa8',
   config: settings.fields,
   phases: [],
   state: rules.state,

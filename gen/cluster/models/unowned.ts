@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '0ece925a943c51018428a1e7ed17018a031ef735c43bf5ae09d37c0a62a76109',
+  hash: '112a287ed5f8bc166e38b1d968458943b0e4a36796cdd53912b7aae00ec97dc2',
   config: settings.fields,
   phases: [],
   state: rules.state,

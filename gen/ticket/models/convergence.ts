@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '03196bd99aab2ef85a39e65548e08e9263815285453631b83ba95a0b1a700a34',
+  hash: 'dcf84a39ff4fbabaa5012deb7e31a9f8d72fd72b4c14e4eca995b7d4e7fc28c0',
   config: settings.fields,
   phases: [],
   state: rules.state,

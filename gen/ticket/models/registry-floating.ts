@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '04c3d647137b9190002a11a348a8971bffd03047669164210314fcc8a83204b5',
+  hash: '8f8e2d2a10f58b709dd719d410fc0ac002bed8c69606b2f47a9d313c7507cc1f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -8,7 +8,7 @@ use cluster/outcomes: Job, AgentResult, historyOf, isNewFailure, mustRecord, sam
 use cluster/agent-calls: foundActive
 use cluster/agent-order: interruptsMonitors
 use cluster/fencer: FencingOver
-use cluster/migration: Route, concerns, continuations, isReprobe
+use cluster/migration: Route, concerns, continuations, isReprobe, stopsOn
 use cluster/peers: asFenced
 use cluster/steps: StepCommand, hostOf, withPredecessors
 use cluster/messages: Announce, FencedAlive, Finished, Drain
@@ -38,7 +38,7 @@ part of Controller {
         // The scheduler drops a reload in favour of a migration or a demotion, which leaves the old parameters in use.
         if job.task == "demote"
           and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)
-          and not stopsLater(h, job) {
+          and no _, s in steps: stopsOn(s, job, Some(h)) {
           abortTransition("a demotion has replaced a reload")
         }
         if job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) {
@@ -52,13 +52,6 @@ part of Controller {
       }
     }
   }
-
-  fn stopsLater(host: int, job: Job): bool =
-    exists _, s in steps:
-      match s.command {
-        RunOperation(h, other) => h == host and other.task == "stop" and sameResource(other, job)
-        _ => false
-      }
 
   /// After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
   /// its migrations or repeated probes are complete.
