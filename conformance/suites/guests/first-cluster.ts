@@ -44,6 +44,8 @@ async function run(lab: Guests): Promise<string> {
   lab.expect('curl prints the page', (await follow('Add the service')).includes('Welcome to nginx'))
 
   await lab.prints(1, 'cat /proc/drbd', /ro:Primary\/Secondary ds:UpToDate\/UpToDate/)
+  // The test is faster than the kernel's writeback of the files that it has just made, which a person is not.
+  await lab.each('sync')
   await follow('Try a failover', 2)
   await lab.prints(2, `findmnt /var/www/html && curl -s http://${serviceAddress}/`, /drbd0.*Welcome to nginx/s)
   await lab.prints(2, 'cat /proc/drbd', /ro:Primary\/Secondary ds:UpToDate\/UpToDate/)
