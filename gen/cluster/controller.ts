@@ -3521,7 +3521,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '0305b7949cf4ce8157c7cdf5d3e7166473019c52d09b045a020b195b4f2aea4a',
+  hash: '18df01413ae64af9dcfe89fe2f4546610dedc57d01e6e71eb438753a78a528b2',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

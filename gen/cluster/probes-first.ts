@@ -1,9 +1,10 @@
 // Written by `npm run gen` from spec/cluster/probes-first.mu. Do not edit.
 
 import { among, dropKeys, emptySet, given, pairs, size, union } from '../../src/core/ops.ts'
-import { type SortedMap, setOf } from '../../src/core/value.ts'
+import { type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
 import { type Step, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { isUrgent, withoutTicket } from '../cluster/ticket-loss.ts'
+import type { Cib } from '../policy/cib.ts'
 import type { Work_ } from '../policy/state.ts'
 
 /**
@@ -20,7 +21,7 @@ import type { Work_ } from '../policy/state.ts'
  * The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
  * is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
  * Probes that follow an unfencing are waited for only if one is `likelyActive`, and while `unfencingWorks`, since it may fail for ever.
- * `promotingAfterProbes` still covers them. (spec/cluster/probes-first.mu:17)
+ * `promotingAfterProbes` still covers them. (spec/cluster/probes-first.mu:18)
  */
 export function probesFirst(
   steps: SortedMap<number, Step>,
@@ -51,21 +52,20 @@ export function probesFirst(
   if (onlyStarts(steps) && !(likelyActive && steps.values.some(s4 => taskOf(s4) === 'start'))) {
     return steps
   }
-  const names = withoutTicket(work.cib)
-  return necessaryFor(
-    steps,
-    union(
-      probes,
-      setOf<number>(
-        pairs(steps).filter(
-          ([id4, s5]) => isUrgent(s5, names) && !given(s5.deed, it => it.kind === 'Fences' && it.action === 'on')
-        ).map(([id4, s5]) => id4),
-      ),
-    ),
+  return necessaryFor(steps, union(probes, urgentAmong(steps, work.cib)))
+}
+
+/** spec/cluster/probes-first.mu:33 */
+export function urgentAmong(steps: SortedMap<number, Step>, cib: Cib): SortedSet<number> {
+  const names = withoutTicket(cib)
+  return setOf<number>(
+    pairs(steps).filter(
+      ([id, s]) => isUrgent(s, names) && !given(s.deed, it => it.kind === 'Fences' && it.action === 'on')
+    ).map(([id, s]) => id),
   )
 }
 
-/** spec/cluster/probes-first.mu:36 */
+/** spec/cluster/probes-first.mu:38 */
 export function onlyStarts(steps: SortedMap<number, Step>): boolean {
   return steps.values.every(s => among<string>(taskOf(s), '', 'monitor', 'start'))
 }

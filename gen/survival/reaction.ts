@@ -41,7 +41,7 @@ import {
   withoutMonitor,
 } from '../cluster/outcomes.ts'
 import { asFenced, asOnline, withNodeHistory } from '../cluster/peers.ts'
-import { onlyStarts } from '../cluster/probes-first.ts'
+import { onlyStarts, urgentAmong } from '../cluster/probes-first.ts'
 import {
   type Deed,
   DeedShape,
@@ -266,7 +266,7 @@ export function firstPartOf(plan: Plan, cib: Cib): Plan {
   if (size(probes) === 0 || onlyStarts(plan.steps)) {
     return plan
   }
-  return alter(plan, { steps: necessaryFor(plan.steps, probes) })
+  return alter(plan, { steps: necessaryFor(plan.steps, union(probes, urgentAmong(plan.steps, cib))) })
 }
 
 /**

@@ -6,6 +6,7 @@
 ///
 /// `CleanupOfClone` (cluster/models/ordinary-day) checks this as `noNeedlessStop`.
 
+use policy/cib: Cib
 use policy/state: SchedulerState
 use cluster/steps: Step, probedResource, taskOf, necessaryFor, withSuccessors
 use cluster/ticket-loss: isUrgent, withoutTicket
@@ -26,11 +27,12 @@ fn probesFirst(steps: map<int, Step>, work: SchedulerState, likelyActive: bool, 
   if onlyStarts(steps) and not (likelyActive and exists _, s in steps: taskOf(s) == "start") {
     return steps
   }
-  let names = withoutTicket(work.cib)
-  return necessaryFor(
-    steps,
-    probes + { id for id, s in steps where isUrgent(s, names) and not s.command is FenceNode(_, "on") }
-  )
+  return necessaryFor(steps, probes + urgentAmong(steps, work.cib))
+}
+
+fn urgentAmong(steps: map<int, Step>, cib: Cib): set<int> {
+  let names = withoutTicket(cib)
+  return { id for id, s in steps where isUrgent(s, names) and not s.command is FenceNode(_, "on") }
 }
 
 fn onlyStarts(steps: map<int, Step>): bool = forall _, s in steps: taskOf(s) in { "", "monitor", "start" }

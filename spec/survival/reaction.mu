@@ -4,7 +4,7 @@
 use cluster/outcomes: historyOf, isActionEntry, withReloadDue, AgentResult, Job, NodeHistory, withAgentResult,
   withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
-use cluster/probes-first: onlyStarts
+use cluster/probes-first: onlyStarts, urgentAmong
 use cluster/steps: StepCommand, Step, clearingsIn, mayEnablePromotion, necessaryFor, revealsPromotionScore, stepsIn
 use policy/cib: Cib, History, Promotion
 use policy/constraints/unowned: oppositesIn
@@ -107,7 +107,7 @@ fn firstPartOf(plan: Plan, cib: Cib): Plan {
   if clearings != {} { return plan with { steps: clearings } }
   let probes = { id for id, s in plan.steps where revealsPromotionScore(s.command, cib) }
   if probes == {} or onlyStarts(plan.steps) { return plan }
-  return plan with { steps: necessaryFor(plan.steps, probes) }
+  return plan with { steps: necessaryFor(plan.steps, probes + urgentAmong(plan.steps, cib)) }
 }
 
 /// Whether the controller computes another transition after this one without a further event, as `cluster/controller/transition` does.

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '56b018479a7a3992b9c8b51b417e4e6782cd83453eef58b84870126c137c6e23',
+  hash: 'aee292f6e490ec7065bfa587918e22c9c0f156cda67513889c497712f68c6e29',
   config: settings.fields,
   phases: [],
   state: rules.state,
