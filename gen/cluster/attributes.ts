@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '0da5e08d4b55bf3e1bb2e4262d071b462642768fe2432313d3504ad92caf1717',
+  hash: '31851be136557670663dbb560700ce8738b45f71f14ecad2ad384fa5a7344768',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

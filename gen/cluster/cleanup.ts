@@ -314,3 +314,13 @@ export function withoutCleanedUp(cib: Cib): Cib {
   }
   return cib2
 }
+
+/**
+ * Whether a history that awaits its probe still has a failure. The scheduler sees that only after the probe, and may then clear it.
+ * (spec/cluster/cleanup.mu:150)
+ */
+export function hidesFailure(cib: Cib): boolean {
+  return cib.nodes.items.some(
+    node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp && h.outcomes.items.some(o => o.latest))
+  )
+}

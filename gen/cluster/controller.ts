@@ -62,6 +62,7 @@ import {
   type CleanupRequest,
   afterCleanup,
   covers,
+  hidesFailure,
   inactiveAndManagedAgain,
   ownProbesDue,
   replacedAgents,
@@ -277,6 +278,7 @@ import {
   hostOf,
   isUnblocked,
   mayEnablePromotion,
+  probedResource,
   promotingAfterProbes,
   readySteps,
   runScheduler,
@@ -853,13 +855,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:188 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(203, probes)
+  state.inherited = x.wrote(205, probes)
 }
 
 /** spec/cluster/controller.mu:189 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(204, alter(state.replica, { cluster }))
+  state.replica = x.wrote(206, alter(state.replica, { cluster }))
 }
 
 /**
@@ -869,15 +871,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(205, emptySet<NodeId>())
+  state.members = x.wrote(207, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:26 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(206, installed)
-  state.members = x.wrote(207, all)
+  state.ring = x.wrote(208, installed)
+  state.members = x.wrote(209, all)
 }
 
 /**
@@ -888,7 +890,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    208,
+    210,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -896,7 +898,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(209, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(211, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -909,9 +911,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:99 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(210, now !== state.quorate)) return x.refuse(210) // the value is unchanged
-  state.quorate = x.wrote(211, now)
-  if (x.asked(212, has(keysOf(state.reports), self))) {
+  if (!x.asked(212, now !== state.quorate)) return x.refuse(212) // the value is unchanged
+  state.quorate = x.wrote(213, now)
+  if (x.asked(214, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -921,9 +923,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    213,
+    215,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:160:18'),
-  )) return x.refuse(213)
+  )) return x.refuse(215)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -936,12 +938,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(214, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(215, put(state.reports, from2, report))
-        if (x.asked(216, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(216, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(217, put(state.reports, from2, report))
+        if (x.asked(218, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(217, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(219, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -949,23 +951,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(218, same(theirs2, state.ring))) {
-        state.carried = x.wrote(219, put(state.carried, from2, carryover))
+      if (x.asked(220, same(theirs2, state.ring))) {
+        state.carried = x.wrote(221, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs3, resources } = msg
-      if (x.asked(220, same(theirs3, state.ring))) {
-        state.doubts = x.wrote(221, union(state.doubts, resources))
+      if (x.asked(222, same(theirs3, state.ring))) {
+        state.doubts = x.wrote(223, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(222, has(keysOf(state.reports), from2))) {
+      if (x.asked(224, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          223,
+          225,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '203:53'), { quorate: now })),
         )
         break matched
@@ -973,9 +975,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(224, has(keysOf(state.reports), from2))) {
+      if (x.asked(226, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          225,
+          227,
           put(
             state.reports,
             from2,
@@ -989,9 +991,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(226, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(228, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          227,
+          229,
           put(
             state.reports,
             from2,
@@ -1008,23 +1010,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(228, from2 === self)) {
-          state.fenced = x.wrote(229, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(230, from2 === self)) {
+          state.fenced = x.wrote(231, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs4, node: node2 } = msg
-      if (x.asked(230, same(theirs4, state.ring))) {
+      if (x.asked(232, same(theirs4, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs5, fencer } = msg
-      if (x.asked(231, same(theirs5, state.ring))) {
-        if (x.asked(232, fencer === self)) {
+      if (x.asked(233, same(theirs5, state.ring))) {
+        if (x.asked(234, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1032,7 +1034,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(233, has(keysOf(state.reports), from2))) {
+      if (x.asked(235, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1063,21 +1065,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(234, done2)) {
+      if (x.asked(236, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(235, done3)) {
+      if (x.asked(237, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(236, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(237, true)
+      if (x.asked(238, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(239, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1089,9 +1091,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(238, has(keysOf(state.reports), from2))) {
+      if (x.asked(240, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          239,
+          241,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '235:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1100,15 +1102,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(240, same(theirs, state.ring))) {
+      if (x.asked(242, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(241, same(theirs2, state.ring))) {
-        if (x.asked(242, fencer === self)) {
+      if (x.asked(243, same(theirs2, state.ring))) {
+        if (x.asked(244, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1116,18 +1118,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(243, has(keysOf(state.reports), from2))) {
+      if (x.asked(245, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
-      if (x.asked(244, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
+      if (x.asked(246, size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2))) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        245,
+        247,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1136,14 +1138,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(246, same(theirs3, state.ring))) {
+      if (x.asked(248, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(247, false)
-      state.fresh = x.wrote(248, false)
+      state.waits = x.wrote(249, false)
+      state.fresh = x.wrote(250, false)
       break matched
     }
     {
@@ -1162,12 +1164,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    249,
+    251,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(249)
-  state.own = x.wrote(250, afterResult(x, state.own, job, ending))
+  )) return x.refuse(251)
+  state.own = x.wrote(252, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1177,32 +1179,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(251, done2 && action !== 'on')) {
-    state.fenced = x.wrote(252, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(253, done2 && action !== 'on')) {
+    state.fenced = x.wrote(254, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(253, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(255, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(254, has(state.rebooting, node) && has(state.members, node))) return x.refuse(254)
+  if (!x.asked(256, has(state.rebooting, node) && has(state.members, node))) return x.refuse(256)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(255, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(257, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(256, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(258, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1212,7 +1214,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(257, size(state.members) !== 0 && self === min(state.members, '272:36'))) return x.refuse(257)
+  if (!x.asked(259, size(state.members) !== 0 && self === min(state.members, '272:36'))) return x.refuse(259)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1236,7 +1238,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(258, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(260, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1247,14 +1249,14 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(259, !has(online(x), node2))) {
+      if (x.asked(261, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(260, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(262, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1274,7 +1276,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(261, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(263, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1282,16 +1284,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:78 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(262, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(264, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    263,
+    265,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(264, state.phase === 'Acting')) {
+  if (x.asked(266, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1299,18 +1301,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:84 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(265, !same(written, state.attributes))) return x.refuse(265) // nothing has changed
+  if (!x.asked(267, !same(written, state.attributes))) return x.refuse(267) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(266, written)
+  state.attributes = x.wrote(268, written)
   // the first transition on this ring will use them
-  if (!x.asked(267, state.phase === 'Acting')) return x.refuse(267)
+  if (!x.asked(269, state.phase === 'Acting')) return x.refuse(269)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(268, completing)
+  state.restarting = x.wrote(270, completing)
   afterEvent(x)
 }
 
@@ -1329,7 +1331,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    269,
+    271,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1350,9 +1352,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(270, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(272, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(271, true)
+  state.held = x.wrote(273, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1363,10 +1365,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(272, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(272)
+  if (!x.asked(274, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(274)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    273,
+    275,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1382,7 +1384,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      274,
+      276,
       hostOf(
         valueAt(
           state.steps,
@@ -1395,7 +1397,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(275, true)
+  state.held = x.wrote(277, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1406,11 +1408,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    276,
+    278,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    277,
+    279,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1434,19 +1436,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(278, state.held || !same(without2, state.unheard))) return x.refuse(278)
-  if (x.asked(279, !same(without2, state.unheard))) {
+  if (!x.asked(280, state.held || !same(without2, state.unheard))) return x.refuse(280)
+  if (x.asked(281, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(280, false)
-  state.unheard = x.wrote(281, without2)
+  state.held = x.wrote(282, false)
+  state.unheard = x.wrote(283, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(282, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(282) // the request is not a shutdown
+  if (!x.asked(284, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(284) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1459,7 +1461,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(283, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(285, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1472,7 +1474,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(284, id === shutdownBarrierId)) return x.refuse(284) // the answer is for the runtime
+  if (!x.asked(286, id === shutdownBarrierId)) return x.refuse(286) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1480,7 +1482,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:66 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(285, state.phase === 'Acting')) {
+  if (x.asked(287, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1489,12 +1491,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(286, state.phase === 'Acting' && self === senior(x))) return x.refuse(286)
+  if (!x.asked(288, state.phase === 'Acting' && self === senior(x))) return x.refuse(288)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    287,
+    289,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1503,7 +1505,7 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
   // nothing depends on the time
-  if (!x.asked(288, calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0)) return x.refuse(288)
+  if (!x.asked(290, calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0)) return x.refuse(290)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t => t > now.utc)),
@@ -2638,94 +2640,97 @@ function computeTransition(x: ControllerWork): void {
   if (x.asked(160, stopsSurplusInstance(transition))) {
     state.partial = x.wrote(161, true)
   }
-  if (x.asked(162, state.steps.values.some(s5 => mayEnablePromotion(s5.deed, cib)))) {
+  if (x.asked(162, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
     state.partial = x.wrote(163, true)
   }
-  if (x.asked(164, !urgent)) {
+  if (x.asked(164, state.steps.values.some(s6 => mayEnablePromotion(s6.deed, cib)))) {
+    state.partial = x.wrote(165, true)
+  }
+  if (x.asked(166, !urgent)) {
     recordLocks(x, transition.work)
   }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(165, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(166, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(167, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(168, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(167, barredOn(transition.work, h2))
+    state.barred = x.wrote(169, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:263)
+ * (spec/cluster/controller/transition.mu:266)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:265:45').action
-  if (x.asked(168, job.task === 'start' && has(state.locks, job.name))) {
-    state.locks = x.wrote(169, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:268:45').action
+  if (x.asked(170, job.task === 'start' && has(state.locks, job.name))) {
+    state.locks = x.wrote(171, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(170, has(state.remotes, h))) {
+  if (x.asked(172, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(171, route !== null)) {
-    state.doubted = x.wrote(172, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(173, route !== null)) {
+    state.doubted = x.wrote(174, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(173, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(175, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        174,
+        176,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:275:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:278:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(175, h === place(x))) return // another node runs it
-  state.own = x.wrote(176, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(177, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(177, h === place(x))) return // another node runs it
+  state.own = x.wrote(178, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(179, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:286)
+ * (spec/cluster/controller/transition.mu:289)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:287:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:290:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:289:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:292:59'))
         : false,
   )
-  if (x.asked(178, hostOf(step) === null || unreachable)) {
+  if (x.asked(180, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(179, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(181, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      180,
+      182,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:296:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:299:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(181, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(183, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2738,15 +2743,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(182, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(183, withoutMonitor(state.own, job2))
+      if (!x.asked(184, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(185, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(184, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(185, true)
+      if (x.asked(186, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(187, true)
       }
       clearFailCount(x, h3, name2)
       break matched
@@ -2755,17 +2760,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(186, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(187, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(188, true)
+      if (!x.asked(188, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(189, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(190, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(189, state.exposed)) {
-        if (x.asked(190, h5 === place(x))) {
+      if (x.asked(191, state.exposed)) {
+        if (x.asked(192, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2775,23 +2780,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        191,
+        193,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:328:52')),
-                'spec/cluster/controller/transition.mu:328:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:331:52')),
+                'spec/cluster/controller/transition.mu:331:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(192, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(193, true)
+      if (!x.asked(194, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(195, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2803,46 +2808,46 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:339 */
+/** spec/cluster/controller/transition.mu:342 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(194, host === place(x))) {
-    state.own = x.wrote(195, withFailuresCleared(state.own, name2))
+  if (x.asked(196, host === place(x))) {
+    state.own = x.wrote(197, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:344 */
+/** spec/cluster/controller/transition.mu:347 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(196, host === place(x))) {
-    state.own = x.wrote(197, withoutHistory(state.own, name2))
+  if (x.asked(198, host === place(x))) {
+    state.own = x.wrote(199, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:352)
+ * (spec/cluster/controller/transition.mu:355)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(198, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(199, true)
+  if (x.asked(200, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(201, true)
   }
   // no monitor is pending
-  if (!x.asked(200, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(202, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(201, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(203, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(202, true)
+          state.partial = x.wrote(204, true)
           break matched
         }
       }
@@ -3032,7 +3037,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:242)
+ * (spec/cluster/controller/transition.mu:245)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -3042,16 +3047,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:246 */
+/** spec/cluster/controller/transition.mu:249 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:248:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:251:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:251:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:254:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -3059,7 +3064,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:257)
+ * (spec/cluster/controller/transition.mu:260)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3249,133 +3254,135 @@ const sites: readonly Site[] = [
   /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 44, text: 'partial := true', field: 'partial' },
   /* 160 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'stopsSurplusInstance(transition)' },
   /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 43, text: 'partial := true', field: 'partial' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 8, text: 'exists _, s in steps: mayEnablePromotion(s.command, cib)' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 67, text: 'partial := true', field: 'partial' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'not urgent' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 12, text: 'remotes != {}' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'h in remotes' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 8, text: 'route != None' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 272, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 274, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 175 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 278, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 292, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 179 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 294, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 296, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 297, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 182 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 304, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 305, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 74, text: 'partial := true', field: 'partial' },
-  /* 186 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 316, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 319, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 69, text: 'partial := true', field: 'partial' },
-  /* 189 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 323, column: 29, text: 'exposed' },
-  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 323, column: 43, text: 'Some(h) == place()' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 328, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 330, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 9, text: 'released := true', field: 'released' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 342, column: 8, text: 'Some(host) == place()' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 342, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 347, column: 8, text: 'Some(host) == place()' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 355, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 355, column: 42, text: 'partial := true', field: 'partial' },
-  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 356, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 201 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 358, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 360, column: 9, text: 'partial := true', field: 'partial' },
-  /* 203 */ { kind: 'assign', file, line: 188, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 204 */ { kind: 'assign', file, line: 189, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
-  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 214 */ { kind: 'where', file, line: 196, column: 41, text: 'theirs == ring and from in members' },
-  /* 215 */ { kind: 'assign', file, line: 197, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 216 */ { kind: 'if', file, line: 198, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 217 */ { kind: 'if', file, line: 199, column: 12, text: 'members subset keys(reports)' },
-  /* 218 */ { kind: 'where', file, line: 201, column: 44, text: 'theirs == ring' },
-  /* 219 */ { kind: 'assign', file, line: 201, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 220 */ { kind: 'where', file, line: 202, column: 40, text: 'theirs == ring' },
-  /* 221 */ { kind: 'assign', file, line: 202, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 222 */ { kind: 'where', file, line: 203, column: 28, text: 'from in keys(reports)' },
-  /* 223 */ { kind: 'assign', file, line: 203, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 224 */ { kind: 'where', file, line: 204, column: 42, text: 'from in keys(reports)' },
-  /* 225 */ { kind: 'assign', file, line: 204, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 226 */ { kind: 'where', file, line: 209, column: 35, text: 'done and from in keys(reports)' },
-  /* 227 */ { kind: 'assign', file, line: 210, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 228 */ { kind: 'if', file, line: 211, column: 12, text: 'from == self' },
-  /* 229 */ { kind: 'assign', file, line: 211, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 230 */ { kind: 'where', file, line: 213, column: 42, text: 'theirs == ring' },
-  /* 231 */ { kind: 'where', file, line: 214, column: 42, text: 'theirs == ring' },
-  /* 232 */ { kind: 'if', file, line: 214, column: 63, text: 'fencer == self' },
-  /* 233 */ { kind: 'where', file, line: 217, column: 30, text: 'from in keys(reports)' },
-  /* 234 */ { kind: 'where', file, line: 227, column: 35, text: 'done' },
-  /* 235 */ { kind: 'where', file, line: 228, column: 34, text: 'done' },
-  /* 236 */ { kind: 'where', file, line: 229, column: 28, text: 'not unfencingFailed' },
-  /* 237 */ { kind: 'assign', file, line: 230, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 238 */ { kind: 'where', file, line: 234, column: 28, text: 'from in keys(reports)' },
-  /* 239 */ { kind: 'assign', file, line: 235, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 240 */ { kind: 'where', file, line: 238, column: 42, text: 'theirs == ring' },
-  /* 241 */ { kind: 'where', file, line: 239, column: 42, text: 'theirs == ring' },
-  /* 242 */ { kind: 'if', file, line: 239, column: 63, text: 'fencer == self' },
-  /* 243 */ { kind: 'where', file, line: 242, column: 30, text: 'from in keys(reports)' },
-  /* 244 */ { kind: 'if', file, line: 244, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 245 */ { kind: 'assign', file, line: 247, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 246 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
-  /* 247 */ { kind: 'assign', file, line: 251, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 248 */ { kind: 'assign', file, line: 252, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 249 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 112, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 128, column: 8, text: 'done and action != "on"' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 128, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 254 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 255 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 256 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 257 */ { kind: 'when', file, line: 272, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 258 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 259 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
-  /* 260 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 261 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 263 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
-  /* 265 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 266 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 269 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 272 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 274 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 276 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 279 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 280 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 284 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'phase == Acting' },
-  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 71, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 7, text: 'partial := true', field: 'partial' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'exists _, s in steps: mayEnablePromotion(s.command, cib)' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 67, text: 'partial := true', field: 'partial' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 229, column: 8, text: 'not urgent' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 233, column: 12, text: 'remotes != {}' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 8, text: 'h in remotes' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 275, column: 8, text: 'route != None' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 277, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 281, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 282, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 283, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 181 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 297, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 300, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 74, text: 'partial := true', field: 'partial' },
+  /* 188 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 322, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 69, text: 'partial := true', field: 'partial' },
+  /* 191 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 326, column: 29, text: 'exposed' },
+  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 326, column: 43, text: 'Some(h) == place()' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 333, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 334, column: 9, text: 'released := true', field: 'released' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 345, column: 8, text: 'Some(host) == place()' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 345, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 350, column: 8, text: 'Some(host) == place()' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 358, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 358, column: 42, text: 'partial := true', field: 'partial' },
+  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 359, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 361, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 363, column: 9, text: 'partial := true', field: 'partial' },
+  /* 205 */ { kind: 'assign', file, line: 188, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 206 */ { kind: 'assign', file, line: 189, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 216 */ { kind: 'where', file, line: 196, column: 41, text: 'theirs == ring and from in members' },
+  /* 217 */ { kind: 'assign', file, line: 197, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 218 */ { kind: 'if', file, line: 198, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 219 */ { kind: 'if', file, line: 199, column: 12, text: 'members subset keys(reports)' },
+  /* 220 */ { kind: 'where', file, line: 201, column: 44, text: 'theirs == ring' },
+  /* 221 */ { kind: 'assign', file, line: 201, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 222 */ { kind: 'where', file, line: 202, column: 40, text: 'theirs == ring' },
+  /* 223 */ { kind: 'assign', file, line: 202, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 224 */ { kind: 'where', file, line: 203, column: 28, text: 'from in keys(reports)' },
+  /* 225 */ { kind: 'assign', file, line: 203, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 226 */ { kind: 'where', file, line: 204, column: 42, text: 'from in keys(reports)' },
+  /* 227 */ { kind: 'assign', file, line: 204, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 228 */ { kind: 'where', file, line: 209, column: 35, text: 'done and from in keys(reports)' },
+  /* 229 */ { kind: 'assign', file, line: 210, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 230 */ { kind: 'if', file, line: 211, column: 12, text: 'from == self' },
+  /* 231 */ { kind: 'assign', file, line: 211, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 232 */ { kind: 'where', file, line: 213, column: 42, text: 'theirs == ring' },
+  /* 233 */ { kind: 'where', file, line: 214, column: 42, text: 'theirs == ring' },
+  /* 234 */ { kind: 'if', file, line: 214, column: 63, text: 'fencer == self' },
+  /* 235 */ { kind: 'where', file, line: 217, column: 30, text: 'from in keys(reports)' },
+  /* 236 */ { kind: 'where', file, line: 227, column: 35, text: 'done' },
+  /* 237 */ { kind: 'where', file, line: 228, column: 34, text: 'done' },
+  /* 238 */ { kind: 'where', file, line: 229, column: 28, text: 'not unfencingFailed' },
+  /* 239 */ { kind: 'assign', file, line: 230, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 240 */ { kind: 'where', file, line: 234, column: 28, text: 'from in keys(reports)' },
+  /* 241 */ { kind: 'assign', file, line: 235, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 242 */ { kind: 'where', file, line: 238, column: 42, text: 'theirs == ring' },
+  /* 243 */ { kind: 'where', file, line: 239, column: 42, text: 'theirs == ring' },
+  /* 244 */ { kind: 'if', file, line: 239, column: 63, text: 'fencer == self' },
+  /* 245 */ { kind: 'where', file, line: 242, column: 30, text: 'from in keys(reports)' },
+  /* 246 */ { kind: 'if', file, line: 244, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 247 */ { kind: 'assign', file, line: 247, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 248 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
+  /* 249 */ { kind: 'assign', file, line: 251, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 250 */ { kind: 'assign', file, line: 252, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 251 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 112, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 253 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 128, column: 8, text: 'done and action != "on"' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 128, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 256 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 259 */ { kind: 'when', file, line: 272, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 260 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 261 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
+  /* 262 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 263 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 264 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 265 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 266 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
+  /* 267 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 268 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 269 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 270 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 271 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 273 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 274 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 280 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 281 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 284 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 285 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 286 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'phase == Acting' },
+  /* 288 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 71, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3521,7 +3528,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '18df01413ae64af9dcfe89fe2f4546610dedc57d01e6e71eb438753a78a528b2',
+  hash: '03e5e88d36147c33bbf7f6e9a1ce92ee8a5291d21350586ac09b93a9fcfc84c4',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

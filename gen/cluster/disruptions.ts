@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'a883e59399cbe2af8367af315f15c7ebc0089022383305197e4d9ae11c13b544',
+  hash: '24c50ed74948801f8be15ac1ee33dce791ce6383b3e2491b470c07b7456760b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

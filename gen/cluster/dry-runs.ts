@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '0826ef37fe5b2bd76edafd84f1f9370185cba600bd61e2345235608b0e15eede',
+  hash: '86295e1c2bb751b8ae1bce68b74a18037373b20af7f1e89eaf59442a6053c8c0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'bc4c3e024b67e4868a1b71bea09bba6c73243d17b982a48322d2f3aa0b7d37b4',
+  hash: '696c470d376ce30c06d87db028b71c3dce1d2e6d571f115011cff5c1bbb6960b',
   config: settings.fields,
   phases: [],
   state: rules.state,

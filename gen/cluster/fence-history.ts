@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '1c2667a74f59103d0406f61330308a7d8d08c60b193507a9971065412e6fd207',
+  hash: '0e9e018010986c51c5e261435b9737f66289365759a4a8f7682face0756c0702',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'ce1dae30b6057b67a29686d6fb936451ba15f516b0781e5ea432dfdb426c922d',
+  hash: '5ed564026f5343f4e4b88ff687c093e3ebb764ebea5c5610b35bc3fc33fef252',
   config: settings.fields,
   phases: [],
   state: rules.state,

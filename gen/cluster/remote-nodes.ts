@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '795bc79c7aaba0849579b00f4897f9a809a4b6eaf91d92434299fe2626dd9a54',
+  hash: 'a282b8cf99806d74b8eda26e213adce4264afb70c77e0f7ad9c7bbfcade8d33f',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '3635007221ce07f535d2b0c9912fceffc00642231949b42a85a668995fd0ac5d',
+  hash: 'c8d493c452687987e335fed131d4d4530ab3f0b7b2d0e919dd55e0714c0a65e1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -145,3 +145,8 @@ fn withoutCleanedUp(inout cib: Cib) {
     }
   }
 }
+
+/// Whether a history that awaits its probe still has a failure. The scheduler sees that only after the probe, and may then clear it.
+fn hidesFailure(cib: Cib): bool =
+  exists node in cib.nodes:
+    exists h in nodeHistoryOf(node).histories: h.cleanedUp and exists o in h.entries: o.isLastFailure

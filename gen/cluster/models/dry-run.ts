@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'aee292f6e490ec7065bfa587918e22c9c0f156cda67513889c497712f68c6e29',
+  hash: '558f20c10fbe77863f5e789c20aafcb57f1fbc0f80b9db1578daefc91e5b3f48',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '205b07c4ef730930e90a858c24c471c17f90ee1c2a4f02662bafed2708d01222',
+  hash: '1ff7d5a848612d178fc2ef0201e7519afc539eb895d4e83d23946659e3720f06',
   config: settings.fields,
   phases: [],
   state: rules.state,

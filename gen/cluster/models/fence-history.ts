@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '37c8f2e222884398f79b7dccf25bec3f02a1f0619191eb3d5a3b132fbcb46a56',
+  hash: '27c910f794788dfde43ed9c67205ca90e3d9ff030c780c564d8e3f60999ae01a',
   config: settings.fields,
   phases: [],
   state: rules.state,

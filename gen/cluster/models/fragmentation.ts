@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'cf7aaafa3b35fe179976c7cd21488bbbae67947b8ccf9a9d12253d90a09c2aba',
+  hash: '3901184ec81e05c8c1dfb44b9b10efc2f3b6a3b5fc48e1715f4ed67ab65f1e7e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'de20f86e59a0cecd24b882821c96e95662af92eae8a70b7dfea13f7f5f295c44',
+  hash: 'b20029f9035e3f49a30df5c6349d18ee18dd9b10429ac0c845cb6a96237c58b2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'cf385dd92cb409b6c86dce12379a4b95722d4ba799449b9cf134bc31b6c5a9a0',
+  hash: 'fcb6ff888554dacf6c819d972f291d367f0a0b3892ec6200d9001ab9d7cc3bb0',
   config: settings.fields,
   phases: [],
   state: rules.state,

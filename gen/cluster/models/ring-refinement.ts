@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '86ab70abffd218e2e622e9db99f476dbd9a4425b7d63c54f51b88de6069152d5',
+  hash: '144eca1ca72dcf137c6c852a580bc11e32226e119c1cbbc1585a25a573c266e0',
   config: settings.fields,
   phases: [],
   state: rules.state,

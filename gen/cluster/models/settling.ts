@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '4fa0aeafe639b85b370806478399ca3478cfdabf4ab618604b68648cbcc2efa8',
+  hash: 'f96a54fb8c1eb1f6190ee5f8a0a0439a730ca0f387b967b97056d7f7f5a7ae22',
   config: settings.fields,
   phases: [],
   state: rules.state,

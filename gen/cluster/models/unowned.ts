@@ -140,7 +140,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '112a287ed5f8bc166e38b1d968458943b0e4a36796cdd53912b7aae00ec97dc2',
+  hash: '962c17789e4cc650cee40d7d2e3706ed8ee666f916a593e7038b02de18ba26f1',
   config: settings.fields,
   phases: [],
   state: rules.state,

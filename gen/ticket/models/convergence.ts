@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'dcf84a39ff4fbabaa5012deb7e31a9f8d72fd72b4c14e4eca995b7d4e7fc28c0',
+  hash: 'b7f2efac4f94a229cc2d3ac3bd9c49ae03a3b59515c526d7b709412d9b0e1687',
   config: settings.fields,
   phases: [],
   state: rules.state,

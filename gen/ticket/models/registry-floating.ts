@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '8f8e2d2a10f58b709dd719d410fc0ac002bed8c69606b2f47a9d313c7507cc1f',
+  hash: '3ca8baf4317f79949232263258cdbec3583d9965bb0317fe5bc9a0e75d07532d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -13,14 +13,14 @@ use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf, schedul
   withSafeMigrations, withTargetsPrepared, withTargetsStoppedLast, withoutOldRoutes
 use cluster/peers: activeIn, asShutDown, isOnline, withNodeHistory
 use cluster/progress: indexOf, windowOf, withBegun, withoutStep
-use cluster/cleanup: ownProbesDue, replacedAgents, withoutCleanedUp
+use cluster/cleanup: hidesFailure, ownProbesDue, replacedAgents, withoutCleanedUp
 use cluster/probes-first: probesFirst
 use cluster/reload: comparisonsDue
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/shutdown-locks: withLocks
 use cluster/roster: rosterOf
-use cluster/steps: canonicalSteps, clearingsIn, promotingAfterProbes, fencingIn, hostOf, isUnblocked, readySteps,
-  mayEnablePromotion, stopsSurplusInstance, unabortable, withoutDoubtfulStarts
+use cluster/steps: canonicalSteps, clearingsIn, promotingAfterProbes, fencingIn, hostOf, isUnblocked, probedResource,
+  readySteps, mayEnablePromotion, stopsSurplusInstance, unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
   isVacated, underDeadman, withoutStartupFencing, withoutTicket
 use cluster/nodelist: RosterChanged
@@ -222,6 +222,9 @@ part of Controller {
     }
     if handsOver(transition.work, steps) { partial := true }
     if stopsSurplusInstance(transition) { partial := true }
+    if hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None {
+      partial := true
+    }
     if exists _, s in steps: mayEnablePromotion(s.command, cib) { partial := true }
     if not urgent { recordLocks(transition.work) }
     match place() {
