@@ -45,6 +45,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   OnSatellite: () => import('./cluster/models/remote-world.ts').then(one => one.OnSatellite),
   Onlooker: () => import('./cluster/models/ring-refinement.ts').then(one => one.Onlooker),
   SbdTarget: () => import('./cluster/models/sbd.ts').then(one => one.SbdTarget),
+  SbdAnnouncements: () => import('./cluster/models/sbd.ts').then(one => one.SbdAnnouncements),
   PromptAgents: () => import('./cluster/models/settling.ts').then(one => one.PromptAgents),
   WallClock: () => import('./cluster/models/time.ts').then(one => one.WallClock),
   RuleTimes: () => import('./cluster/models/time.ts').then(one => one.RuleTimes),

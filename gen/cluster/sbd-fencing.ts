@@ -1,22 +1,40 @@
 // Written by `npm run gen` from spec/cluster/sbd-fencing.mu. Do not edit.
 
 import type { NodeId } from '../../src/core/machine.ts'
-import { among, has, keysOf, pairs, union, without } from '../../src/core/ops.ts'
-import { type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
+import { among, has, keysOf, only, pairs, union, without } from '../../src/core/ops.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
 
 /**
  * When a message on sbd's disk counts as fencing.
  *
  * `fence_sbd` succeeds `msgwait` after it has written the message, whether or not a daemon was there to read it. So each node announces
  * a running sbd in a transient attribute, and the others remember the last announcement beyond that node's loss and their own restarts.
+ * A node that was away has missed announcements, so the members also share what they remember, and all of them have to agree.
  *
- * This assumes that `msgwait` is long enough (see `cluster/models/sbd`), and that no operator ends sbd cleanly on a node that is
- * cut off, or in the last seconds before. An sbd that hangs or dies lets the watchdog expire.
+ * `cluster/models/sbd` checks that. It assumes that `msgwait` is long enough, that a majority of the nodes hears of it whenever an
+ * operator ends sbd cleanly, and that no state folder is replaced by an older one. An sbd that hangs or dies lets the watchdog expire.
  */
 
 /**
+ * A member's attributes. An empty `known` is not announced, and a node of release 0.2.0 announces none.
+ * (spec/cluster/sbd-fencing.mu:15)
+ */
+export type SbdAnnouncement = Rec & { readonly runs: boolean; readonly known: SortedSet<NodeId> | null }
+
+export const SbdAnnouncementShape: RecordShape = {
+  kind: 'record',
+  name: 'SbdAnnouncement',
+  tag: false,
+  fields: [
+    { name: 'runs', shape: { kind: 'bool' } },
+    { name: 'known', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
+  ],
+}
+
+/**
  * The nodes that ran sbd when they were last seen. `announced` has an entry for each member.
- * (spec/cluster/sbd-fencing.mu:10)
+ * (spec/cluster/sbd-fencing.mu:11)
  */
 export function sbdNodesAfter(known: SortedSet<NodeId>, announced: SortedMap<NodeId, boolean>): SortedSet<NodeId> {
   return union(
@@ -26,8 +44,29 @@ export function sbdNodesAfter(known: SortedSet<NodeId>, announced: SortedMap<Nod
 }
 
 /**
+ * The nodes of `known` that are members, or that every member has last seen with sbd.
+ * (spec/cluster/sbd-fencing.mu:18)
+ */
+export function agreedSbdNodes(
+  known: SortedSet<NodeId>,
+  members: SortedMap<NodeId, SbdAnnouncement>,
+): SortedSet<NodeId> {
+  return only(known, n => has(keysOf(members), n) || members.values.every(member => vouchesFor(member, n)))
+}
+
+/**
+ * A member that runs sbd knows at least itself. So if it has no list, it is of the older release, and must not prevent fencing.
+ * (spec/cluster/sbd-fencing.mu:22)
+ */
+export function vouchesFor(member: SbdAnnouncement, node: NodeId): boolean {
+  const known = member.known
+  if (known !== null) return has(known, node)
+  return member.runs
+}
+
+/**
  * Whether a call of an sbd device can prove what it reports. Queries and unfencing claim no reset.
- * (spec/cluster/sbd-fencing.mu:14)
+ * (spec/cluster/sbd-fencing.mu:26)
  */
 export function mayCallSbd(action: string, target: NodeId, sbdNodes: SortedSet<NodeId>): boolean {
   return among<string>(action, 'list', 'status', 'on') || has(sbdNodes, target)

@@ -2,13 +2,25 @@
 ///
 /// `fence_sbd` succeeds `msgwait` after it has written the message, whether or not a daemon was there to read it. So each node announces
 /// a running sbd in a transient attribute, and the others remember the last announcement beyond that node's loss and their own restarts.
+/// A node that was away has missed announcements, so the members also share what they remember, and all of them have to agree.
 ///
-/// This assumes that `msgwait` is long enough (see `cluster/models/sbd`), and that no operator ends sbd cleanly on a node that is
-/// cut off, or in the last seconds before. An sbd that hangs or dies lets the watchdog expire.
+/// `cluster/models/sbd` checks that. It assumes that `msgwait` is long enough, that a majority of the nodes hears of it whenever an
+/// operator ends sbd cleanly, and that no state folder is replaced by an older one. An sbd that hangs or dies lets the watchdog expire.
 
 /// The nodes that ran sbd when they were last seen. `announced` has an entry for each member.
 fn sbdNodesAfter(known: set<Node>, announced: map<Node, bool>): set<Node> =
   known - keys(announced) + { n for n, runs in announced where runs }
+
+/// A member's attributes. An empty `known` is not announced, and a node of release 0.2.0 announces none.
+type SbdAnnouncement = { runs: bool, known: set<Node>? }
+
+/// The nodes of `known` that are members, or that every member has last seen with sbd.
+fn agreedSbdNodes(known: set<Node>, members: map<Node, SbdAnnouncement>): set<Node> =
+  { n for n in known where n in keys(members) or forall _, member in members: vouchesFor(member, n) }
+
+/// A member that runs sbd knows at least itself. So if it has no list, it is of the older release, and must not prevent fencing.
+fn vouchesFor(member: SbdAnnouncement, node: Node): bool =
+  if member.known is Some(known) then node in known else member.runs
 
 /// Whether a call of an sbd device can prove what it reports. Queries and unfencing claim no reset.
 fn mayCallSbd(action: text, target: Node, sbdNodes: set<Node>): bool =

@@ -2,8 +2,9 @@
 
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
-import type { Machine, Named, Site } from '../../../src/core/machine.ts'
-import { emptySet, has } from '../../../src/core/ops.ts'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { emptySet, has, keysOf, only, put, size, union, without } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
   type Reaction,
@@ -15,8 +16,9 @@ import {
   takeStep,
 } from '../../../src/core/reduce.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type SbdAnnouncement, agreedSbdNodes, mayCallSbd, sbdNodesAfter } from '../../cluster/sbd-fencing.ts'
 
 /**
  * The timing of fencing by a message on sbd's disk. One node holds the target's sbd, its watchdog and the fencer's wait, so all share a clock.
@@ -30,18 +32,25 @@ import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
  */
 
 const file = 'spec/cluster/models/sbd.mu'
+const { valueAt } = partialOps(file)
 
 /**
  * Faults at the target: its sbd hangs or is killed, or its reads of the disk fail from now on.
- * (spec/cluster/models/sbd.mu:11)
+ * (spec/cluster/models/sbd.mu:13)
  */
 export type SbdHangs = Rec & { readonly kind: 'SbdHangs' }
 
-/** spec/cluster/models/sbd.mu:12 */
+/** spec/cluster/models/sbd.mu:14 */
 export type DiskLost = Rec & { readonly kind: 'DiskLost' }
 
-/** The fencer writes the message. (spec/cluster/models/sbd.mu:14) */
+/** The fencer writes the message. (spec/cluster/models/sbd.mu:16) */
 export type WriteMessage = Rec & { readonly kind: 'WriteMessage' }
+
+/** A ring forms of all nodes but this one. (spec/cluster/models/sbd.mu:91) */
+export type FormRingWithout = Rec & { readonly kind: 'FormRingWithout'; readonly absent: NodeId }
+
+/** The operator stops or starts the sbd of a node. (spec/cluster/models/sbd.mu:93) */
+export type ToggleSbd = Rec & { readonly kind: 'ToggleSbd'; readonly node: NodeId }
 
 export const SbdHangsShape: RecordShape = { kind: 'record', name: 'SbdHangs', tag: true, fields: [] }
 
@@ -49,10 +58,25 @@ export const DiskLostShape: RecordShape = { kind: 'record', name: 'DiskLost', ta
 
 export const WriteMessageShape: RecordShape = { kind: 'record', name: 'WriteMessage', tag: true, fields: [] }
 
+export const FormRingWithoutShape: RecordShape = {
+  kind: 'record',
+  name: 'FormRingWithout',
+  tag: true,
+  fields: [{ name: 'absent', shape: { kind: 'node' } }],
+}
+
+export const ToggleSbdShape: RecordShape = {
+  kind: 'record',
+  name: 'ToggleSbd',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
 const nextRead$ = maker<Named>('kind')
 const lastRead$ = maker<Named>('kind')
 const bite$ = maker<Named>('kind')
 const fencerWaits$ = maker<Named>('kind')
+const SbdAnnouncement$ = maker<SbdAnnouncement>('runs', 'known')
 
 export interface SbdTargetConfig {
   readonly watchdog: number
@@ -82,7 +106,7 @@ const bite: Named = bite$({ kind: 'bite' })
 const fencerWaits: Named = fencerWaits$({ kind: 'fencerWaits' })
 
 /** The state before `start`. */
-function fresh(): SbdTargetState {
+function freshOfSbdTarget(): SbdTargetState {
   return {
     hasMessage: false,
     hasDisk: true,
@@ -93,7 +117,7 @@ function fresh(): SbdTargetState {
 }
 
 /** A state to write to. */
-function copy(state: SbdTargetState): Open<SbdTargetState> {
+function copyOfSbdTarget(state: SbdTargetState): Open<SbdTargetState> {
   return {
     hasMessage: state.hasMessage,
     hasDisk: state.hasDisk,
@@ -104,7 +128,7 @@ function copy(state: SbdTargetState): Open<SbdTargetState> {
 }
 
 /** Which handler takes an input of this name, or why none does. */
-function react(name: string): Reaction<SbdTargetWork> {
+function reactOfSbdTarget(name: string): Reaction<SbdTargetWork> {
   return match<string, Reaction<SbdTargetWork>>(name)
     .with('start', () => x => onStart(x))
     .with('nextRead', () => x => onNextRead(x))
@@ -117,7 +141,7 @@ function react(name: string): Reaction<SbdTargetWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/sbd.mu:34 */
+/** spec/cluster/models/sbd.mu:36 */
 function onStart(x: SbdTargetWork): void {
   const { config } = x
   if (!x.asked(0, config.runs)) return x.refuse(0) // the machine runs no sbd
@@ -126,7 +150,7 @@ function onStart(x: SbdTargetWork): void {
   x.arm(bite, config.watchdog)
 }
 
-/** spec/cluster/models/sbd.mu:40 */
+/** spec/cluster/models/sbd.mu:42 */
 function onNextRead(x: SbdTargetWork): void {
   const { config, state } = x
   if (!x.asked(1, !state.isReset)) return x.refuse(1) // the machine is down
@@ -142,37 +166,37 @@ function onNextRead(x: SbdTargetWork): void {
   x.arm(nextRead, 1000)
 }
 
-/** spec/cluster/models/sbd.mu:48 */
+/** spec/cluster/models/sbd.mu:50 */
 function onBite(x: SbdTargetWork): void {
   const { state } = x
   state.isReset = x.wrote(6, true)
 }
 
-/** spec/cluster/models/sbd.mu:49 */
+/** spec/cluster/models/sbd.mu:51 */
 function onSbdHangs(x: SbdTargetWork): void {
   x.cancel(nextRead)
 }
 
-/** spec/cluster/models/sbd.mu:50 */
+/** spec/cluster/models/sbd.mu:52 */
 function onDiskLost(x: SbdTargetWork): void {
   const { state } = x
   state.hasDisk = x.wrote(7, false)
 }
 
-/** spec/cluster/models/sbd.mu:52 */
+/** spec/cluster/models/sbd.mu:54 */
 function onWriteMessage(x: SbdTargetWork): void {
   const { config, state } = x
   state.hasMessage = x.wrote(8, true)
   x.arm(fencerWaits, config.msgwait)
 }
 
-/** spec/cluster/models/sbd.mu:56 */
+/** spec/cluster/models/sbd.mu:58 */
 function onFencerWaits(x: SbdTargetWork): void {
   const { state } = x
   state.countsAsFenced = x.wrote(9, true)
 }
 
-const settings: Settings<SbdTargetConfig> = {
+const settingsOfSbdTarget: Settings<SbdTargetConfig> = {
   fields: [
     { name: 'watchdog', shape: { kind: 'duration' }, optional: true },
     { name: 'msgwait', shape: { kind: 'duration' }, optional: true },
@@ -186,32 +210,32 @@ const settings: Settings<SbdTargetConfig> = {
   requires: [],
 }
 
-const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 35, column: 10, text: 'config.runs', reason: 'the machine runs no sbd' },
-  /* 1 */ { kind: 'when', file, line: 41, column: 10, text: 'not isReset', reason: 'the machine is down' },
-  /* 2 */ { kind: 'if', file, line: 42, column: 8, text: 'hasDisk' },
-  /* 3 */ { kind: 'if', file, line: 43, column: 8, text: 'hasDisk and hasMessage' },
-  /* 4 */ { kind: 'assign', file, line: 43, column: 33, text: 'isReset := true', field: 'isReset' },
-  /* 5 */ { kind: 'if', file, line: 44, column: 8, text: 'armed(lastRead)' },
-  /* 6 */ { kind: 'assign', file, line: 48, column: 13, text: 'isReset := true', field: 'isReset' },
-  /* 7 */ { kind: 'assign', file, line: 50, column: 17, text: 'hasDisk := false', field: 'hasDisk' },
-  /* 8 */ { kind: 'assign', file, line: 53, column: 5, text: 'hasMessage := true', field: 'hasMessage' },
-  /* 9 */ { kind: 'assign', file, line: 56, column: 20, text: 'countsAsFenced := true', field: 'countsAsFenced' },
+const sitesOfSbdTarget: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 37, column: 10, text: 'config.runs', reason: 'the machine runs no sbd' },
+  /* 1 */ { kind: 'when', file, line: 43, column: 10, text: 'not isReset', reason: 'the machine is down' },
+  /* 2 */ { kind: 'if', file, line: 44, column: 8, text: 'hasDisk' },
+  /* 3 */ { kind: 'if', file, line: 45, column: 8, text: 'hasDisk and hasMessage' },
+  /* 4 */ { kind: 'assign', file, line: 45, column: 33, text: 'isReset := true', field: 'isReset' },
+  /* 5 */ { kind: 'if', file, line: 46, column: 8, text: 'armed(lastRead)' },
+  /* 6 */ { kind: 'assign', file, line: 50, column: 13, text: 'isReset := true', field: 'isReset' },
+  /* 7 */ { kind: 'assign', file, line: 52, column: 17, text: 'hasDisk := false', field: 'hasDisk' },
+  /* 8 */ { kind: 'assign', file, line: 55, column: 5, text: 'hasMessage := true', field: 'hasMessage' },
+  /* 9 */ { kind: 'assign', file, line: 58, column: 20, text: 'countsAsFenced := true', field: 'countsAsFenced' },
 ]
 
-const rules: Rules<SbdTargetConfig, SbdTargetState> = {
+const rulesOfSbdTarget: Rules<SbdTargetConfig, SbdTargetState> = {
   state: [
     { name: 'hasMessage', shape: { kind: 'bool' }, durable: false },
     { name: 'hasDisk', shape: { kind: 'bool' }, durable: false },
     { name: 'isReset', shape: { kind: 'bool' }, durable: false },
     { name: 'countsAsFenced', shape: { kind: 'bool' }, durable: false },
   ],
-  fresh,
-  react,
+  fresh: freshOfSbdTarget,
+  react: reactOfSbdTarget,
   draft: (before, write) => produce<SbdTargetState, Open<SbdTargetState>>(before, write),
 }
 
-/** spec/cluster/models/sbd.mu:16 */
+/** spec/cluster/models/sbd.mu:18 */
 export const SbdTarget: Machine<SbdTargetConfig, SbdTargetState, {
   hears: SbdHangs | DiskLost | WriteMessage,
   emits: never,
@@ -220,10 +244,10 @@ export const SbdTarget: Machine<SbdTargetConfig, SbdTargetState, {
   kind: 'machine',
   name: 'SbdTarget',
   module: 'cluster/models/sbd',
-  hash: 'c964432d871beafe87dec0bf8f92dbe4991a95c780cb38ce393d479d96b8c895',
-  config: settings.fields,
+  hash: 'f02ee24f979ff0a4a1e432828632da50e1ae260659d52b8b4d5c3caa807a20be',
+  config: settingsOfSbdTarget.fields,
   phases: [],
-  state: rules.state,
+  state: rulesOfSbdTarget.state,
   timers: [
     { kind: 'record', name: 'nextRead', tag: true, fields: [] },
     { kind: 'record', name: 'lastRead', tag: true, fields: [] },
@@ -234,10 +258,183 @@ export const SbdTarget: Machine<SbdTargetConfig, SbdTargetState, {
   hears: [SbdHangsShape, DiskLostShape, WriteMessageShape],
   sends: [],
   emits: [],
-  sites,
-  rules,
-  configure: (self, given) => configure(settings, self, given),
-  initial: (context, kept) => firstState(rules, context, kept),
-  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
-  quick: quickStep(rules, copy),
+  sites: sitesOfSbdTarget,
+  rules: rulesOfSbdTarget,
+  configure: (self, given) => configure(settingsOfSbdTarget, self, given),
+  initial: (context, kept) => firstState(rulesOfSbdTarget, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSbdTarget, context, state, input, watch),
+  quick: quickStep(rulesOfSbdTarget, copyOfSbdTarget),
+}
+
+export interface SbdAnnouncementsConfig {
+  /** The operator may also stop the sbd of a node that is cut off. */
+  readonly careless: boolean
+}
+
+export interface SbdAnnouncementsState {
+  readonly members: SortedSet<NodeId>
+  readonly running: SortedSet<NodeId>
+  readonly known: SortedMap<NodeId, SortedSet<NodeId>>
+  /** The nodes for which some member would call the device. */
+  readonly fenceable: SortedSet<NodeId>
+  readonly armed: SortedSet<Named>
+}
+
+type SbdAnnouncementsGiven = Given<SbdAnnouncementsConfig>
+type SbdAnnouncementsReading = Reading<SbdAnnouncementsConfig, SbdAnnouncementsState>
+type SbdAnnouncementsWork = Work<SbdAnnouncementsConfig, SbdAnnouncementsState>
+
+/** The state before `start`. */
+function freshOfSbdAnnouncements(): SbdAnnouncementsState {
+  return {
+    members: setOf<NodeId>([1, 2, 3]),
+    running: emptySet<NodeId>(),
+    known: mapOf<NodeId, SortedSet<NodeId>>(
+      [[1, emptySet<NodeId>()], [2, emptySet<NodeId>()], [3, emptySet<NodeId>()]],
+    ),
+    fenceable: emptySet<NodeId>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfSbdAnnouncements(state: SbdAnnouncementsState): Open<SbdAnnouncementsState> {
+  return {
+    members: state.members,
+    running: state.running,
+    known: state.known,
+    fenceable: state.fenceable,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfSbdAnnouncements(name: string): Reaction<SbdAnnouncementsWork> {
+  return match<string, Reaction<SbdAnnouncementsWork>>(name)
+    .with('start', () => () => {})
+    .with('FormRingWithout', () => (x, { body }) => onFormRingWithout(x, body as FormRingWithout))
+    .with('ToggleSbd', () => (x, { body }) => onToggleSbd(x, body as ToggleSbd))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/sbd.mu:108 */
+function onFormRingWithout(x: SbdAnnouncementsWork, { absent }: FormRingWithout): void {
+  const { state } = x
+  state.members = x.wrote(2, without(keysOf(state.known), setOf<NodeId>([absent])))
+  announce(x)
+}
+
+/** spec/cluster/models/sbd.mu:112 */
+function onToggleSbd(x: SbdAnnouncementsWork, { node }: ToggleSbd): void {
+  const { config, state } = x
+  // no majority would hear of the stop
+  if (!x.asked(3, has(state.members, node) || !has(state.running, node) || config.careless)) return x.refuse(3)
+  state.running = x.wrote(
+    4,
+    has(state.running, node)
+      ? without(state.running, setOf<NodeId>([node]))
+      : union(state.running, setOf<NodeId>([node])),
+  )
+  announce(x)
+}
+
+/** spec/cluster/models/sbd.mu:117 */
+function announce(x: SbdAnnouncementsWork): void {
+  const { state } = x
+  for (const n of state.members.items) {
+    state.known = x.wrote(
+      0,
+      put(
+        state.known,
+        n,
+        sbdNodesAfter(
+          valueAt(state.known, n, '118:50'),
+          mapOf<NodeId, boolean>(state.members.items.map(m => [m, has(state.running, m)] as const)),
+        ),
+      ),
+    )
+  }
+  const heard = mapOf<NodeId, SbdAnnouncement>(
+    state.members.items.map(
+      n2 => [
+        n2,
+        SbdAnnouncement$({
+          runs: has(state.running, n2),
+          known: size(valueAt(state.known, n2, '120:56')) === 0 ? null : valueAt(state.known, n2, '120:91'),
+        }),
+      ] as const
+    ),
+  )
+  state.fenceable = x.wrote(
+    1,
+    only(
+      keysOf(state.known),
+      target => state.members.items.some(
+        n3 => mayCallSbd('off', target, agreedSbdNodes(valueAt(state.known, n3, '126:75'), heard))
+      ),
+    ),
+  )
+}
+
+const settingsOfSbdAnnouncements: Settings<SbdAnnouncementsConfig> = {
+  fields: [
+    { name: 'careless', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    careless: () => false,
+  },
+  requires: [],
+}
+
+const sitesOfSbdAnnouncements: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 118, column: 24, text: 'known[n] := sbdNodesAfter(known[n], { m: m in running for m in members })', field: 'known' },
+  /* 1 */ { kind: 'assign', file, line: 123, column: 5, text: 'fenceable := { target for target in keys(known) where exists n in members: mayCallSbd("off", target, agreedSbdNodes(known[n], heard)) }', field: 'fenceable' },
+  /* 2 */ { kind: 'assign', file, line: 109, column: 5, text: 'members := keys(known) - { absent }', field: 'members' },
+  /* 3 */ { kind: 'when', file, line: 113, column: 10, text: 'node in members or node not in running or config.careless', reason: 'no majority would hear of the stop' },
+  /* 4 */ { kind: 'assign', file, line: 114, column: 5, text: 'running := if node in running then running - { node } else running + { node }', field: 'running' },
+]
+
+const rulesOfSbdAnnouncements: Rules<SbdAnnouncementsConfig, SbdAnnouncementsState> = {
+  state: [
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'running', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'known',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
+    { name: 'fenceable', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+  ],
+  fresh: freshOfSbdAnnouncements,
+  react: reactOfSbdAnnouncements,
+  draft: (before, write) => produce<SbdAnnouncementsState, Open<SbdAnnouncementsState>>(before, write),
+}
+
+/**
+ * The announcements of three nodes, kept by one machine. The members of a ring hear each other at once.
+ * (spec/cluster/models/sbd.mu:96)
+ */
+export const SbdAnnouncements: Machine<SbdAnnouncementsConfig, SbdAnnouncementsState, {
+  hears: FormRingWithout | ToggleSbd,
+  emits: never,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'SbdAnnouncements',
+  module: 'cluster/models/sbd',
+  hash: 'da2b47cf92df79325350d87128f358a2d67cff1faa3644cc64c1a607ea7f5716',
+  config: settingsOfSbdAnnouncements.fields,
+  phases: [],
+  state: rulesOfSbdAnnouncements.state,
+  timers: [],
+  receives: [],
+  hears: [FormRingWithoutShape, ToggleSbdShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfSbdAnnouncements,
+  rules: rulesOfSbdAnnouncements,
+  configure: (self, given) => configure(settingsOfSbdAnnouncements, self, given),
+  initial: (context, kept) => firstState(rulesOfSbdAnnouncements, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSbdAnnouncements, context, state, input, watch),
+  quick: quickStep(rulesOfSbdAnnouncements, copyOfSbdAnnouncements),
 }

@@ -7,6 +7,8 @@
 /// The models check that the target has been reset when the fencer reports success (`wasReset`). They assume that a read takes no time or
 /// fails, that the watchdog works as `cluster/watchdog` assumes, and that sbd runs on the target (`SbdNotRunning`).
 
+use cluster/sbd-fencing: SbdAnnouncement, agreedSbdNodes, mayCallSbd, sbdNodesAfter
+
 /// Faults at the target: its sbd hangs or is killed, or its reads of the disk fail from now on.
 signal SbdHangs
 signal DiskLost
@@ -81,4 +83,65 @@ model SbdShortMsgwait of SbdInTime {
 model SbdNotRunning of SbdInTime {
   nodes { runs: false }
   expect violated wasReset
+}
+
+// ---------------------------------------------------------------- announcements
+
+/// A ring forms of all nodes but this one.
+signal FormRingWithout(absent: Node)
+/// The operator stops or starts the sbd of a node.
+signal ToggleSbd(node: Node)
+
+/// The announcements of three nodes, kept by one machine. The members of a ring hear each other at once.
+machine SbdAnnouncements {
+  config {
+    /// The operator may also stop the sbd of a node that is cut off.
+    careless: bool = false
+  }
+  state {
+    members: set<Node> = { 1, 2, 3 }
+    running: set<Node> = {}
+    known: map<Node, set<Node>> = { 1: {}, 2: {}, 3: {} }
+    /// The nodes for which some member would call the device.
+    fenceable: set<Node> = {}
+  }
+  on FormRingWithout(absent) {
+    members := keys(known) - { absent }
+    announce()
+  }
+  on ToggleSbd(node) {
+    when node in members or node not in running or config.careless else "no majority would hear of the stop"
+    running := if node in running then running - { node } else running + { node }
+    announce()
+  }
+  routine announce() {
+    for n in members { known[n] := sbdNodesAfter(known[n], { m: m in running for m in members }) }
+    let heard = {
+      n: SbdAnnouncement(runs: n in running, known: if known[n] == {} then None else Some(known[n]))
+      for n in members
+    }
+    fenceable := {
+      target
+      for target in keys(known)
+      where exists n in members: mayCallSbd("off", target, agreedSbdNodes(known[n], heard))
+    }
+  }
+}
+
+stack SbdCluster = SbdAnnouncements
+
+model SbdAnnounced {
+  nodes 1 of SbdCluster
+  world {
+    operator FormRingWithout(absent in { 0, 1, 2, 3 }) at any node <= 5
+    operator ToggleSbd(node in { 1, 2, 3 }) at any node <= 6
+  }
+  always runsSbd: 1.fenceable subset 1.running
+  sometimes fencesLostNode: not 1.fenceable subset 1.members
+  expect holds, distinct 3_900
+}
+
+model SbdStoppedUnheard of SbdAnnounced {
+  nodes { careless: true }
+  expect violated runsSbd
 }

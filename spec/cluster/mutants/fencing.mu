@@ -1,6 +1,7 @@
-/// Faults of watchdog fencing and of the fencing history.
+/// Faults of watchdog fencing, of sbd and of the fencing history.
 
 use cluster/fence-history: FenceHistory
+use cluster/models/sbd: SbdAnnounced, SbdAnnouncements
 use cluster/watchdog: Watchdog, WatchdogWitness
 use cluster/models/fence-history: FenceHistories
 use cluster/models/watchdog: WatchdogSplit, WatchdogSpares, WatchdogLate, WatchdogDeserted, WatchdogDeparts,
@@ -64,4 +65,10 @@ mutant TrustsAnyQuorum of WatchdogWitness on WatchdogForcedQuorum {
 mutant HistoryStaysApart of FenceHistory on FenceHistories {
   change `merge(theirs)` to `merge({})`
   caught by sameHistory
+}
+
+/// A node that was away fences by sbd, although the other member has seen the target end its sbd.
+mutant TrustsOldAnnouncement of SbdAnnouncements on SbdAnnounced {
+  change `agreedSbdNodes(known[n], heard)` to `known[n]`
+  caught by runsSbd
 }

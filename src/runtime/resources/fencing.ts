@@ -61,7 +61,7 @@ export function fencing(
     if (isSbdDevice(type) && !mayCallSbd(action, id, sbdNodes())) {
       log(
         'fencing',
-        `${device} could not fence ${name}: it ran no sbd with a watchdog when this node last saw it`,
+        `${device} could not fence ${name}: it ran no sbd with a watchdog when a member last saw it`,
         'warning',
       )
       return sendSignal(rec({ kind: 'Shot', device, node: id, done: false }))

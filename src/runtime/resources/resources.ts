@@ -144,7 +144,7 @@ export function createResources(options: ResourcesOptions): Resources {
       departureRecorder(options.folder, controller, context),
       revisionLog(options.folder, context),
       sbd,
-      fencing(context, sbd.known),
+      fencing(context, sbd.agreed),
       manual,
       actions,
       versionLog(context),

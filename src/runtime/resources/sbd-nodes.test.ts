@@ -8,16 +8,20 @@ test('the last announcement of a node outlasts its loss and a restart, until it 
   const folder = mkdtempSync(`${tmpdir()}/muster-sbd-`)
   onTestFinished(() => rmSync(folder, { recursive: true }))
   /** Starts a node, which sees one ring. */
-  function knownAfter(members: number[], withSbd: number[]) {
-    const context = { system: { files: realFiles }, log: () => {} }
+  function knownAfter(members: number[], withSbd: number[], lists: Record<number, string> = {}) {
+    const context = { system: { files: realFiles, clock: { soon: () => {} } }, log: () => {} }
     const nodes = sbdNodes(folder, context as never, { members: () => members, setOwn: () => {} })
     const written = new Map(withSbd.map(id => [id, new Map([['#sbd', {}]])]))
+    for (const [id, exact] of Object.entries(lists)) written.get(Number(id))?.set('#sbd-nodes', { exact })
     nodes.handlerFor('AttributesAre')?.({ written } as never)
-    return nodes.known().items
+    return nodes.agreed().items
   }
   expect(knownAfter([1, 2, 3], [1, 2])).toEqual([1, 2])
   expect(knownAfter([1], [1])).toEqual([1, 2])
-  expect(knownAfter([1, 2], [1])).toEqual([1])
+  // Node 3 has seen node 2 without sbd. Without a list it would be of release 0.2.0.
+  expect(knownAfter([1, 3], [1, 3], { 1: '1,2,3', 3: '1,3' })).toEqual([1, 3])
+  expect(knownAfter([1, 3], [1, 3], { 1: '1,2,3' })).toEqual([1, 2, 3])
+  expect(knownAfter([1, 2, 3], [1])).toEqual([1])
   writeFileSync(`${folder}/sbd-nodes.json`, '{')
   expect(knownAfter([2], [])).toEqual([])
 })

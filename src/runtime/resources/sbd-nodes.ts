@@ -1,8 +1,8 @@
 import path from 'node:path'
 import type { AttributesAre } from '../../../gen/cluster/messages.ts'
-import { sbdNodesAfter } from '../../../gen/cluster/sbd-fencing.ts'
+import { agreedSbdNodes, type SbdAnnouncement, sbdNodesAfter } from '../../../gen/cluster/sbd-fencing.ts'
 import type { NodeId } from '../../core/machine.ts'
-import { mapOf, type SortedSet, setOf } from '../../core/value.ts'
+import { mapOf, rec, type SortedSet, setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
 import { replaceFile } from '../host/files.ts'
@@ -10,8 +10,8 @@ import { readText } from '../host/state-file.ts'
 import type { ResourceContext } from './context.ts'
 
 interface SbdNodes extends Listener {
-  /** The nodes that ran sbd when this node last saw them. */
-  readonly known: () => SortedSet<NodeId>
+  /** The nodes that ran sbd when each member last saw them. */
+  readonly agreed: () => SortedSet<NodeId>
   readonly close: () => void
 }
 
@@ -20,7 +20,7 @@ interface Attributes {
   readonly setOwn: (name: string, value: string | null) => void
 }
 
-const attribute = '#sbd'
+const [runsAttribute, knownAttribute] = ['#sbd', '#sbd-nodes']
 const pollMs = 2000
 
 /** Announces this node's sbd, and stores the announcements of all nodes, for `spec/cluster/sbd-fencing.mu`. */
@@ -29,7 +29,12 @@ export function sbdNodes(folder: string, { system, log }: ResourceContext, { mem
   const file = path.join(folder, 'sbd-nodes.json')
   let known = load()
   let stored = known.items.join()
-  const announce = (): void => sbdRuns && setOwn(attribute, sbdRuns() ? 'running' : null)
+  let announcements: (readonly [NodeId, SbdAnnouncement])[] = []
+
+  function announce(): void {
+    setOwn(knownAttribute, known.items.join() || null)
+    setOwn(runsAttribute, sbdRuns?.() ? 'running' : null)
+  }
 
   /** Without the list, no node is fenced by sbd until it has been seen again. */
   function load(): SortedSet<NodeId> {
@@ -43,9 +48,13 @@ export function sbdNodes(folder: string, { system, log }: ResourceContext, { mem
 
   function note({ written }: AttributesAre): void {
     // `written` omits the members that have no attribute.
-    const announced = [...members()].map(id => [id, written.get(id)?.has(attribute) === true] as const)
-    known = sbdNodesAfter(known, mapOf(announced))
+    announcements = [...members()].map(id => {
+      const list = written.get(id)?.get(knownAttribute)?.exact.split(',').map(Number)
+      return [id, rec({ runs: written.get(id)?.has(runsAttribute) === true, known: list ? setOf(list) : null })]
+    })
+    known = sbdNodesAfter(known, mapOf(announcements.map(([id, { runs }]) => [id, runs] as const)))
     if (known.items.join() === stored) return
+    clock.soon(announce)
     try {
       replaceFile(files, file, JSON.stringify(known.items))
       stored = known.items.join()
@@ -60,7 +69,7 @@ export function sbdNodes(folder: string, { system, log }: ResourceContext, { mem
   return {
     handlerFor: kind =>
       kind === 'AttributesAre' ? signal => note(signal as AttributesAre) : kind === 'Regular' ? announce : undefined,
-    known: () => known,
+    agreed: () => agreedSbdNodes(known, mapOf(announcements)),
     close: sbdRuns ? every(clock, pollMs, announce) : () => undefined,
   }
 }

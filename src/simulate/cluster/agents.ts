@@ -3,6 +3,7 @@ import type { Clock } from '../../runtime/host/clock.ts'
 import type { AgentSystem, Outcome, Program, RunControl } from '../../runtime/resources/agents/program.ts'
 import { fenceAgent } from './fence-agent.ts'
 import { type Behaviour, resourceAgent } from './resource-agent.ts'
+import { showsSbd } from './sbd.ts'
 import { whenRunning } from './system.ts'
 import { type Process, type RunningAgent, violate, type World } from './world.ts'
 
@@ -13,6 +14,7 @@ export function agentsOf(world: World, process: Process, clock: Clock): AgentSys
     clock,
     cores: 2,
     random: () => machine.r.next() / 2 ** 32,
+    ...(machine.site?.hasSbd && { sbdRuns: () => showsSbd(world, machine) }),
     writePidFile: () => undefined,
     find: ([root = ''], ...names) => ({ root, file: [root, ...names].join('/') }),
     spawn: async (program, control) => {

@@ -2,7 +2,7 @@ import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import { inMaintenance, isQuorate } from './daemon-state.ts'
 import { isFencingFault } from './schedule.ts'
 import { reachDevices } from './setup.ts'
-import { faultOn, isRunning, type Machine, memberOf, type RunningAgent, type Site, type World } from './world.ts'
+import { connected, isRunning, type Machine, memberOf, type RunningAgent, type Site, type World } from './world.ts'
 
 /**
  * `spec/cluster/properties.mu` assumes that a site which loses a ticket involuntarily can stop or fence within `acquire-after`. Random faults do
@@ -91,13 +91,6 @@ export function watchAssumptions(world: World): Assumptions {
       return renewalFailedAt > activatedAt - ticket.expire && clearableAt - clearingTime < now() - ticket.acquireAfter
     },
   }
-}
-
-function connected(world: World, a: Machine, b: Machine): boolean {
-  const { reaches } = world.net.reach
-  return (
-    reaches(a.index, b.index) && reaches(b.index, a.index) && ![a, b].some(one => faultOn(world, one, 'packet-loss'))
-  )
 }
 
 function canBeCleared(world: World, machine: Machine): boolean {

@@ -11,6 +11,14 @@ interface DrawnFencing {
   readonly summary: string
 }
 
+export const sbdFencing: DrawnFencing = {
+  devices: [tag('primitive', { id: 'sbd', class: 'stonith', type: 'fence_sbd' })],
+  levels: [],
+  constraints: [],
+  switches: new Map(),
+  summary: 'sbd',
+}
+
 /** Draws fence devices that can fence every node if the fencer selects them correctly, and some that it must not use. */
 export function drawFencing(r: Random, names: readonly string[], ring: readonly string[]): DrawnFencing {
   const switches = new Map<string, PowerSwitch>()

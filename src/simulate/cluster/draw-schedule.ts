@@ -3,6 +3,7 @@ import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { type CibFacts, edits } from './cib.ts'
 import { drawDay, drawEpisode, type Stage } from './draw-episodes.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
+import { drawStorageFaults } from './draw-storage.ts'
 import { type Fault, isDaemonFault, type Kind, kinds, type Trigger } from './schedule.ts'
 import { arbitrator, namesIn, replica, type Setup, type SiteSetup, satelliteName } from './setup.ts'
 
@@ -47,6 +48,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   else faults.push(...drawSwarm(r, setup, targets, duration))
   const last = Math.max(10_000, ...faults.map(one => one.at))
   for (const [i, site] of setup.sites.entries()) faults.push(...drawRingFaults(r.fork(10 + i), site, last))
+  for (const site of setup.sites) faults.push(...drawStorageFaults(r.fork(20), site, duration))
   return admissible(setup, faults)
 }
 
@@ -73,7 +75,9 @@ function drawRingFaults(r: Random, site: SiteSetup, duration: number): Fault[] {
 
 /** Sorts faults by time, and drops those that the checks cannot follow. */
 export function admissible(setup: Setup, faults: readonly Fault[]): Fault[] {
-  return faults.filter(one => one.at >= 0 && !editsReplicated(setup, one)).sort((a, b) => a.at - b.at)
+  return faults
+    .filter(one => one.at >= 0 && !editsReplicated(setup, one) && !losesBan(setup, one))
+    .sort((a, b) => a.at - b.at)
 }
 
 function drawEpisodes(r: Random, setup: Setup, main: Targets, duration: number): Fault[] {
@@ -116,6 +120,11 @@ function editsReplicated({ booth }: Setup, { kind, subject }: Fault): boolean {
   return (
     booth?.replicated === true && ['replace', 'maintenance'].includes(kind) && ['shop', replica].includes(subject ?? '')
   )
+}
+
+/** The ban of DRBD's handler is lost if the operator replaces the whole CIB, or with the state folders. */
+function losesBan({ sites }: Setup, { kind }: Fault): boolean {
+  return sites.some(site => site.hasDrbd) && (kind === 'replace' || kind === 'maintenance' || kind.startsWith('state-'))
 }
 
 /** Draws faults for the satellites that run resources. */

@@ -4,8 +4,9 @@ import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { pairs } from './cib.ts'
 import { confFeatures, drawConf } from './draw-conf.ts'
-import { drawFencing } from './draw-fencing.ts'
+import { drawFencing, sbdFencing } from './draw-fencing.ts'
 import {
+  drbdResource,
   firstSatellite,
   memberResource,
   replica,
@@ -105,11 +106,16 @@ function drawSatellites(r: Random, tickets: boolean): SatellitesSetup | undefine
 
 /** Bans some resources from the satellites. Such resources are recovered even during a satellite's grace period. */
 function drawBans(r: Random, ids: readonly string[], remotes: readonly string[]): Tag[] {
-  return ids
-    .filter(() => r.chance(0.5))
-    .flatMap(rsc =>
-      remotes.map(node => tag('rsc_location', { id: `ban-${rsc}-${node}`, rsc, node, score: '-INFINITY' })),
-    )
+  return ids.filter(() => r.chance(0.5)).flatMap(rsc => bans(rsc, remotes))
+}
+
+function bans(rsc: string, nodes: readonly string[]): Tag[] {
+  return nodes.map(node => tag('rsc_location', { id: `ban-${rsc}-${node}`, rsc, node, score: '-INFINITY' }))
+}
+
+/** DRBD's handler needs a cluster in which no node becomes quorate after a boot without meeting a node of the last quorum. */
+function remembersBans({ quorum }: CorosyncConf): boolean {
+  return !quorum.device && (!quorum.twoNode || quorum.waitForAll === true)
 }
 
 interface TicketSetup {
@@ -133,13 +139,17 @@ function drawSite(
   const names = [...ring, ...remotes]
   const idOf = (i: number) =>
     i < ring.length ? { id: i + 1 } : { id: firstSatellite + i - ring.length, type: 'remote' }
-  const fencing = drawFencing(r, names, ring)
+  const storage = r.fork(8)
+  const mayHaveStorage = !ticketing.geo && remotes.length === 0 && ring.length > 1
+  const [hasSbd, switched] = [mayHaveStorage && storage.chance(0.12), drawFencing(r, names, ring)]
+  const fencing = hasSbd ? sbdFencing : switched
   const transientScores = r.chance(0.6) && remotes.length === 0
   const drawn = drawResources(r, names.length, ticketing, transientScores)
   const isDependent = (one: Tag): boolean => String(one.attributes.id).startsWith('shop')
   const copy = ticketing.shared && drawResources(ticketing.shared.fork(0), 3, ticketing, false).filter(isDependent)
   const resources = copy ? [...drawn.filter(one => !isDependent(one)), ...copy] : drawn
   const ids = resources.map(one => String(one.attributes.id))
+  const hasDrbd = mayHaveStorage && ids.includes(`${drbdResource}-clone`) && remembersBans(conf) && storage.chance(0.3)
   const best = r.pick([1, 9])
   const scores = (name: string): Tag =>
     pairs('instance_attributes', name, {
@@ -165,6 +175,7 @@ function drawSite(
       ...fencing.constraints,
       ...drawConstraints(r, names, ids, ticketing),
       ...drawBans(r.fork(9), ids, remotes),
+      ...(hasDrbd ? bans(`${drbdResource}-clone`, ring.slice(2)) : []),
     ]),
     tag('fencing-topology', {}, fencing.levels),
     tag('rsc_defaults', {}, [pairs('meta_attributes', 'resources', defaults)]),
@@ -173,8 +184,8 @@ function drawSite(
   const cib = printXml(tag('cib', { 'validate-with': 'pacemaker-3.7' }, [tag('configuration', {}, configuration)]))
   const features = confFeatures(conf).join(', ')
   const nodes = `${names.join(' ')}${features && ` (${features})`}`
-  const summary = `${nodes} with ${ids.join(', ')}, fenced by ${fencing.summary}`
-  return { switches: fencing.switches, conf, cib, summary }
+  const summary = `${nodes} with ${ids.join(', ')}${hasDrbd ? ' on DRBD' : ''}, fenced by ${fencing.summary}`
+  return { switches: fencing.switches, conf, cib, summary, hasSbd, hasDrbd }
 }
 
 function registryResources({ floating, unowned }: TicketSetup): Tag[] {

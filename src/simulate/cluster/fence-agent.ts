@@ -1,5 +1,6 @@
 import type { Program } from '../../runtime/resources/agents/program.ts'
 import type { Behaviour, Steps } from './resource-agent.ts'
+import { writeMessage } from './sbd.ts'
 import { bothSupplies, type PowerSwitch } from './setup.ts'
 import { faultOn, type Machine, report, type Site, setPower, type World } from './world.ts'
 
@@ -34,10 +35,14 @@ export function fenceAgent(world: World, machine: Machine, { file, input = '' }:
     }
     if (!target) return failed
     if (action === 'status') return target.on ? ok : isOff
+    const operate = (): void => {
+      if (action !== 'on') switchPower(world, target, device, 'off')
+      if (action !== 'off') switchPower(world, target, device, 'on')
+    }
+    if (site.hasSbd) return faultOn(world, machine, 'sbd-fails') ? failed : yield* writeMessage(target, operate)
     const longest = faultOn(world, machine, 'fencing-slow') ? Math.round(0.6 * timeout) : 500
     yield r.between(20, longest)
-    if (action !== 'on') switchPower(world, target, device, 'off')
-    if (action !== 'off') switchPower(world, target, device, 'on')
+    operate()
     // The target may have rebooted before the agent reports success.
     yield r.between(20, longest)
     return ok

@@ -13,9 +13,16 @@ import { faultOn, isRunning, type Machine, type Site, violate, type World } from
 /** A machine is idle only if no agent, except recurring monitors, has ended on it for this time. */
 const quietTime = 3000
 
+interface Witnesses {
+  readonly oracle: Oracle
+  readonly operator: Operator
+  /** Whether the site's fence devices have to accept every node as a target. */
+  readonly canFence: (site: Site) => boolean
+}
+
 /** Whether the clusters have recovered as far as the remaining faults allow. With `overdue`, it is a violation if not. */
-export function hasRecovered(world: World, oracle: Oracle, operator: Operator, overdue: boolean): boolean {
-  const sites = world.sites.filter(site => world.faults.size === 0 || mustRecover(world, site))
+export function hasRecovered(world: World, { oracle, operator, canFence }: Witnesses, overdue: boolean): boolean {
+  const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site)))
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   const busy = [...world.machines, ...world.sites.flatMap(site => site.remotes)].filter(
     one => !isIdle(world, one, sites.includes(one.site as Site)),

@@ -4,6 +4,7 @@ import type { CibFacts } from './cib.ts'
 import { watchContact } from './contact.ts'
 import { watchConvergence } from './convergence.ts'
 import { type Spec, supervisor } from './daemons.ts'
+import { runDrbd } from './drbd.ts'
 import { type Predict, watchDryRuns } from './dry-runs.ts'
 import { inject, whenDue } from './inject.ts'
 import { createOperator } from './operator.ts'
@@ -13,6 +14,7 @@ import { hasRecovered } from './recovery.ts'
 import { checkRestartHolds } from './replication.ts'
 import { watchExecutors, watchNotifications, watchQuorum } from './rules.ts'
 import { runSatelliteClients } from './satellite-clients.ts'
+import { runSbd, watchAnnouncements } from './sbd.ts'
 import type { Fault } from './schedule.ts'
 import { membershipTime, type Setup } from './setup.ts'
 import { createWorld, type Violation, violate, type World } from './world.ts'
@@ -68,7 +70,9 @@ export async function runSchedule(
   const clients = runSatelliteClients(world, spec)
   observe?.(world)
   const supervise = supervisor(world, spec)
-  const devices = world.sites.map(site => runQuorumDevice(world, site))
+  const devices = world.sites.flatMap(site => [runQuorumDevice(world, site), runDrbd(world, site)])
+  runSbd(world)
+  const canFence = watchAnnouncements(world)
   const repairs: (() => void)[] = []
   let steps = 0
 
@@ -91,7 +95,7 @@ export async function runSchedule(
     )
     left += Math.max(0, ...agentTimeouts)
     const isOver = (): boolean =>
-      hasRecovered(world, oracle, operator, left <= 0) && convergence.hasConverged(left <= 0)
+      hasRecovered(world, { oracle, operator, canFence }, left <= 0) && convergence.hasConverged(left <= 0)
     for (; !world.violation && !isOver(); left -= 4 * tick) await runFor(4 * tick)
     if (world.faults.size === 0) checkNotifications()
     checkRestartHolds(world, operator.restartedAt)

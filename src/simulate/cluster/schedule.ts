@@ -27,7 +27,10 @@ export const satelliteKinds = ['move-satellites'] as const
 export const markKinds = ['attribute', 'conditional-edit'] as const
 /** These kinds are drawn separately, for setups with two links, a second corosync.conf, or a quorum device. */
 export const ringKinds = ['link-down', 'reload', 'device-unreachable'] as const
+/** These kinds are drawn separately, for setups with sbd or DRBD. */
+export const storageKinds = ['sbd-fails', 'sbd-stopped', 'replication-cut'] as const
 export type Kind = (
+  | typeof storageKinds
   | typeof kinds
   | typeof markKinds
   | typeof ringKinds

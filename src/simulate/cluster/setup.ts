@@ -50,6 +50,10 @@ export interface SiteSetup {
   readonly cib: string
   /** Keyed by the `ip` parameter of a fence device. A device without an entry switches the node that the request names. */
   readonly switches: ReadonlyMap<string, PowerSwitch>
+  /** Each machine runs sbd, with a disk that all share. */
+  readonly hasSbd?: boolean
+  /** The promotable clone of `drbdResource` replicates its data between the first two machines. */
+  readonly hasDrbd?: boolean
 }
 
 export interface PowerSwitch {
@@ -66,6 +70,7 @@ export interface PowerSwitch {
 export type Supply = 'left' | 'right'
 export const bothSupplies: readonly Supply[] = ['left', 'right']
 export const arbitrator = 'arbitrator'
+export const drbdResource = 'db'
 export const memberResource = 'member'
 /** The resource that may run only at a site that does not own the ticket. */
 export const replica = 'replica'

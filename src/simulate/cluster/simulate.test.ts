@@ -4,7 +4,16 @@ import { type CorosyncConf, readCorosyncConf } from '../../formats/corosync-conf
 import { replaceFile } from '../../runtime/host/files.ts'
 import { createDisk } from './disk.ts'
 import { type Run, runSchedule } from './run.ts'
-import { type Fault, kinds, markKinds, registryKinds, replicationKinds, ringKinds, satelliteKinds } from './schedule.ts'
+import {
+  type Fault,
+  kinds,
+  markKinds,
+  registryKinds,
+  replicationKinds,
+  ringKinds,
+  satelliteKinds,
+  storageKinds,
+} from './schedule.ts'
 import type { Setup } from './setup.ts'
 import { counterexample, drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
@@ -82,7 +91,15 @@ test('a schedule is shrunk to the fault that matters', async () => {
 test('seeds draw every size of cluster and every kind of fault', () => {
   const trials = Array.from({ length: 600 }, (_, seed) => drawTrial({ spec }, seed))
   expect(new Set(trials.flatMap(one => one.faults.map(fault => fault.kind)))).toEqual(
-    new Set([...kinds, ...markKinds, ...ringKinds, ...registryKinds, ...replicationKinds, ...satelliteKinds]),
+    new Set([
+      ...kinds,
+      ...markKinds,
+      ...ringKinds,
+      ...registryKinds,
+      ...replicationKinds,
+      ...satelliteKinds,
+      ...storageKinds,
+    ]),
   )
   expect(new Set(trials.map(one => one.setup.sites[0]?.conf.nodes.length))).toEqual(new Set([1, 2, 3, 4, 5]))
   expect(new Set(trials.map(one => one.setup.sites.length))).toEqual(new Set([1, 2]))

@@ -8,6 +8,7 @@ import { type SimClock, simClock } from '../sim-clock.ts'
 import { roughLinks, type SimNet, simNet } from '../sim-net.ts'
 import type { CibFacts } from './cib.ts'
 import { createDisk, type Disk } from './disk.ts'
+import type { Sbd } from './sbd.ts'
 import type { Fault, Kind, Unit } from './schedule.ts'
 import { arbitrator, firstSatellite, namesIn, type Setup, type SiteSetup, type Supply, satelliteName } from './setup.ts'
 
@@ -75,6 +76,8 @@ export interface Machine {
   readonly notBefore: Record<Unit | 'boot', number>
   /** The units whose control socket file exists. The file remains when a daemon is killed. */
   readonly sockets: Set<Unit>
+  /** Present at a site with sbd, once the machine has booted. */
+  sbd?: Sbd
   on: boolean
   bootedAt: number
   /** When an agent other than a recurring monitor last ended. */
@@ -240,6 +243,13 @@ export function memberOf(machine: Machine): Machine {
 export function faultOn(world: World, { name }: Machine, kind: Kind): Fault | undefined {
   for (const fault of world.faults) if (fault.kind === kind && fault.on.includes(name)) return fault
   return undefined
+}
+
+export function connected(world: World, a: Machine, b: Machine): boolean {
+  const { reaches } = world.net.reach
+  return (
+    reaches(a.index, b.index) && reaches(b.index, a.index) && ![a, b].some(one => faultOn(world, one, 'packet-loss'))
+  )
 }
 
 export function report(world: World, machine: Machine, signal: object): void {

@@ -1,0 +1,111 @@
+import { isQuorate, isSettled, membersAt } from './daemon-state.ts'
+import type { Steps } from './resource-agent.ts'
+import { connected, faultOn, isRunning, type Machine, type Site, setPower, type World } from './world.ts'
+
+/** The sbd daemon of one machine, and its slot on the shared disk, with the timing of `spec/cluster/models/sbd.mu`. */
+export interface Sbd {
+  /** The daemon reads its slot and holds the watchdog open. */
+  runs: boolean
+  /** What the machine does when its daemon reads the slot. */
+  message: (() => void) | undefined
+  readAt: number
+  fedAt: number
+  /** Since when a majority could have heard that the operator has stopped the daemon. */
+  announcedAt: number | undefined
+}
+
+const [round, recentRead, watchdogTimeout, msgwait] = [1000, 4000, 5000, 10_000]
+/** The time in which a node notices and announces a change of its sbd. */
+const announcementTime = 4000
+
+/** Whether the node would find a running sbd on its machine. */
+export function showsSbd(world: World, machine: Machine): boolean {
+  return machine.sbd?.runs === true && !faultOn(world, machine, 'sbd-stopped')
+}
+
+/** `fence_sbd` writes a message and waits. It succeeds whether or not the message is read. */
+export function* writeMessage(target: Machine, obey: () => void): Steps {
+  if (target.sbd) target.sbd.message = obey
+  yield msgwait
+  return { code: 0 }
+}
+
+/** Runs sbd on the machines of each site that has a shared disk. */
+export function runSbd(world: World): void {
+  const { now } = world.clock
+  /** A daemon that starts clears its slot. */
+  const started = (): Sbd => ({ runs: true, message: undefined, readAt: now(), fedAt: now(), announcedAt: undefined })
+
+  function boot(machine: Machine): void {
+    const sbd = started()
+    machine.sbd = sbd
+    const repeat = (): void => {
+      if (machine.sbd !== sbd || !machine.on) return
+      followOperator(machine, sbd)
+      if (sbd.runs) readAndFeed(machine, sbd)
+      world.clock.at(now() + round, repeat)
+    }
+    world.clock.at(now() + round, repeat)
+  }
+
+  function readAndFeed(machine: Machine, sbd: Sbd): void {
+    const failure = faultOn(world, machine, 'sbd-fails')?.action
+    if (!failure) sbd.readAt = now()
+    if (failure !== 'hangs' && now() - sbd.readAt < recentRead) sbd.fedAt = now()
+    if (!failure && sbd.message) sbd.message()
+    else if (now() - sbd.fedAt >= watchdogTimeout) {
+      world.log(machine.name, '[the watchdog expires]')
+      setPower(world, machine, false)
+    }
+  }
+
+  /** `spec/cluster/sbd-fencing.mu` assumes that a majority hears of a stop, so the daemon goes on working until that was possible. */
+  function followOperator(machine: Machine, sbd: Sbd): void {
+    const isStopped = faultOn(world, machine, 'sbd-stopped') !== undefined
+    if (!isStopped && !sbd.runs) Object.assign(sbd, started())
+    sbd.announcedAt = isStopped && reachesMajority(world, machine) ? (sbd.announcedAt ?? now()) : undefined
+    if (!sbd.runs || now() - (sbd.announcedAt ?? now()) < announcementTime) return
+    sbd.runs = false
+    world.log(machine.name, '[sbd has ended]')
+  }
+
+  world.observers.push({
+    power: machine => void (machine.on && machine.site?.hasSbd && boot(machine)),
+    // The spec also assumes that no list of announcements is replaced by an older one.
+    stateLost: machine => {
+      if (!faultOn(world, machine, 'state-stale')) return
+      for (const { sbd } of machine.site?.machines ?? [])
+        if (sbd) Object.assign(sbd, sbd.runs ? { announcedAt: undefined } : started())
+    },
+  })
+}
+
+function reachesMajority(world: World, machine: Machine): boolean {
+  const { machines } = machine.site as Site
+  const members = machines.filter(one => membersAt(machine)?.has(one.nodeid))
+  const isReached = (one: Machine): boolean =>
+    isRunning(one, 'node') && isQuorate(one) && connected(world, machine, one)
+  return 2 * members.length > machines.length && members.every(isReached)
+}
+
+/** Returns a test of whether each node of a site has seen the sbd of every other since the last doubt. Only then must fencing work. */
+export function watchAnnouncements(world: World): (site: Site) => boolean {
+  const { now } = world.clock
+  const informed = new Set<Site | undefined>()
+  function sample(site: Site, wholeSince: number): void {
+    const { machines } = site
+    const isInDoubt = machines.some(one =>
+      (['sbd-stopped', 'disk-full', 'fsync-fails'] as const).some(kind => faultOn(world, one, kind)),
+    )
+    const isWhole = machines.every(
+      one => isSettled(one) && membersAt(one)?.size === machines.length && reachesMajority(world, one),
+    )
+    const since = isWhole && !isInDoubt ? wholeSince : now()
+    if (isInDoubt) informed.delete(site)
+    else if (now() - since >= announcementTime) informed.add(site)
+    world.clock.at(now() + round, () => sample(site, since))
+  }
+  for (const site of world.sites) if (site.hasSbd) sample(site, 0)
+  world.observers.push({ stateLost: ({ site }) => void informed.delete(site) })
+  return site => !site.hasSbd || informed.has(site)
+}
