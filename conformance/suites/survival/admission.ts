@@ -3,7 +3,6 @@ import type { Outcome } from './outcome.ts'
 
 /** By the number of a published case: why a node refuses it. It accepts all others. */
 const refusals: Readonly<Record<string, readonly RegExp[]>> = {
-  '06': [/^st-null: the Linux-HA plugin null is not supported/],
   '11': [/refers to res_haproxy_1, which is not configured/],
 }
 

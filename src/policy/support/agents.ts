@@ -60,6 +60,8 @@ function ofDevice({ element, parameters }: Primitive): readonly Limitation[] {
     const instead = 'stonith-watchdog-timeout applies to every node that runs with --watchdog'
     return [unsafe(element, `${id}: fence_watchdog is not supported; ${instead}`, id)]
   }
+  if (type === 'null')
+    return [differs(element, `${id}: the plugin null reports success without fencing, so it is only for tests`)]
   if (!type.startsWith('fence_') && type !== 'external/sbd')
     return [
       unsafe(element, `${id}: the Linux-HA plugin ${type} is not supported, only fence_* agents and external/sbd`, id),

@@ -58,6 +58,7 @@ test.each(
     'batch-limit': option('batch-limit', '30'),
     'interval-origin': op('name="monitor" interval-origin="02:00"'),
     'a long start-delay': op('name="monitor" start-delay="1h"'),
+    'the plugin null': cib(agent('stonith::null')),
     'a recurring backup': op('name="backup"'),
   }),
 )('%s gets a warning', (_, text) => expect(verdict(text)).toBe('accepted CB012'))

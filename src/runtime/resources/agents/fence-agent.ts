@@ -14,12 +14,13 @@ export interface FenceAgent {
   readonly env: Readonly<Record<string, string>>
 }
 
-/** Accepts only names that begin with `fence_`, since the folders also hold system programs: `stonith:reboot` must not run. */
+/** Runs only files whose names begin with `fence_`, since the folders also hold system programs: `stonith:reboot` must not run. */
 export function findFenceAgent(given: string, paths: AgentPaths): FenceAgent | { readonly why: string } {
   const type = isSbdDevice(given) ? 'fence_sbd' : given
   const env = { PATH: paths.path, LC_ALL: 'C' }
-  const found = paths.find(paths.fenceFolders, type)
-  if (!type.startsWith('fence_')) return { why: `${paths.fenceFolders[0]}/${type}: fence agents are named fence_…` }
+  const found = type.startsWith('fence_')
+    ? paths.find(paths.fenceFolders, type)
+    : { why: `${paths.fenceFolders[0]}/${type}: fence agents are named fence_…` }
   if ('file' in found) return { file: found.file, args: [], env }
   const [file, ...args] = shippedAgent('stonith', '', type) ?? []
   return file === undefined

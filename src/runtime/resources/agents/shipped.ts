@@ -16,6 +16,7 @@ export const mainProgram = path.join(packageFolder, 'dist', 'src', 'cli', 'main.
 export function shippedAgent(standard: string, provider: string, type: string): readonly string[] | undefined {
   if (standard === 'ocf' && provider === 'muster' && type === 'Trial') return run(trial)
   if (standard === 'ocf' && provider === 'muster' && type === 'TicketMember') return ['/bin/sh', member]
+  if (standard === 'stonith' && type === 'null') return run('fence-null')
   return standard === 'stonith' && type === 'fence_muster' ? run(fence) : undefined
 }
 
