@@ -54,7 +54,7 @@ export function cleanup(resource: string | undefined, on: string | undefined): C
         known.length > 0 || whole === undefined
           ? known.map(one => one.name)
           : membersOf(lineageOf(live, whole)[0]).map(idOf)
-      return { cleanup: { resources, node: on && nameIn(live, on) } }
+      return { cleanup: { resources, node: on && nameIn(live, on), refresh: resource !== undefined } }
     },
   }
 }

@@ -1,7 +1,9 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { type Cluster, withTransientAttributes } from '../../../gen/cluster/messages.ts'
+import { isOnline } from '../../../gen/cluster/peers.ts'
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { quorumInfo } from '../../runtime/groups/quorum-info.ts'
+import { entryIn } from '../../runtime/resources/cluster.ts'
 import { machineState } from '../../runtime/resources/machines.ts'
 import { resourcesStatus } from '../../runtime/resources/status.ts'
 import type { MemberStatus } from '../../runtime/tickets/member.ts'
@@ -25,6 +27,13 @@ export function clusterAt(machine: Machine): Cluster | undefined {
 
 export function membersAt(machine: Machine): ControllerState['members'] | undefined {
   return controllerAt(machine)?.members
+}
+
+/** Whether the controller of `machine` counts the other node as online. */
+export function isOnlineAt(machine: Machine, other: Machine): boolean {
+  const cluster = clusterAt(machine)
+  const entry = cluster && entryIn(cluster, other.nodeid)
+  return entry !== undefined && isOnline(entry)
 }
 
 /** Caches the result of `inMaintenance` for the latest CIB of each machine. */

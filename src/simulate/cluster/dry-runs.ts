@@ -4,7 +4,7 @@ import type { Request } from '../../runtime/protocol/request.ts'
 import type { Json } from '../../trace/values.ts'
 import { isDoubted } from './conditions.ts'
 import type { Contact } from './contact.ts'
-import { attributesWritten, isSettled } from './daemon-state.ts'
+import { attributesWritten, isOnlineAt, isSettled } from './daemon-state.ts'
 import { isHarmless } from './schedule.ts'
 import { epoch, request } from './system.ts'
 import { type Machine, report, type Site, violate, type World } from './world.ts'
@@ -25,7 +25,12 @@ export interface Prediction {
 export type CheckedRequest =
   | { readonly do: 'resources-configure'; readonly cib: string }
   | { readonly do: 'resources-standby'; readonly node: string; readonly on: boolean }
-  | { readonly do: 'resources-cleanup'; readonly primitives: readonly string[]; readonly node?: string }
+  | {
+      readonly do: 'resources-cleanup'
+      readonly primitives: readonly string[]
+      readonly node?: string
+      readonly refresh: boolean
+    }
 
 /** Makes the dry run of a request, through `ask`. `now` is in seconds. The result is `undefined` if the node refuses the change. */
 export type Predict = (
@@ -66,6 +71,7 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
       contact.isRestored(site) &&
       [...world.faults].every(isHarmless) &&
       all.every(isCalm) &&
+      site.remotes.every(one => isOnlineAt(site.machines[0] as Machine, one)) &&
       site.machines.every(one => isSettled(one) && attributesWritten(one))
     )
   }
@@ -130,7 +136,8 @@ function checkedRequest({ primitives, devices }: Site, body: object): CheckedReq
   const top = primitives.get(request.resource ?? '')?.top
   const covered = [...primitives].flatMap(([name, one]) => (one.top === (top ?? one.top) ? [name] : []))
   if (request.resource === undefined) covered.push(...devices)
-  return { do: request.do, primitives: covered, ...(request.node !== undefined && { node: request.node }) }
+  const refresh = request.resource !== undefined
+  return { do: request.do, primitives: covered, refresh, ...(request.node !== undefined && { node: request.node }) }
 }
 
 /** The actions that the lines of a dry run stand for. The restart of a promoted instance includes its demotion and promotion. */

@@ -1,5 +1,6 @@
-import { withoutReplacedAgents } from '../../../../gen/cluster/cleanup.ts'
+import { afterCleanup, withoutReplacedAgents } from '../../../../gen/cluster/cleanup.ts'
 import { withSafeMigrationsByDigest } from '../../../../gen/cluster/migration.ts'
+import { nodeHistoryOf } from '../../../../gen/cluster/outcomes.ts'
 import { asFenced } from '../../../../gen/cluster/peers.ts'
 import type { Deed } from '../../../../gen/cluster/steps.ts'
 import { lacksFenceDevice, optionsOf } from '../../../../gen/policy/unpack/options.ts'
@@ -7,7 +8,7 @@ import { applyEvent, cleanUpResources } from '../../../../gen/survival/faults.ts
 import { type Scene, violationsIn } from '../../../../gen/survival/properties.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members, type Situation } from '../../../../gen/survival/situation.ts'
-import { List, rec, setOf } from '../../../core/value.ts'
+import { List, rec, same, setOf } from '../../../core/value.ts'
 import { nothingForcesRestart, outdatedDigest } from '../../../formats/cib/digest.ts'
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
@@ -37,8 +38,12 @@ export interface Proposal {
   readonly transient?: { readonly node: string; readonly values: Readonly<Record<string, string | null>> }
   readonly fence?: string
   readonly confirmFenced?: string
-  /** Primitives whose failures are cleared, on one node or on all. */
-  readonly cleanup?: { readonly resources: readonly string[]; readonly node?: string | undefined }
+  /** Primitives whose failures are cleared, on one node or on all. With `refresh`, they are also probed where they have not failed. */
+  readonly cleanup?: {
+    readonly resources: readonly string[]
+    readonly node?: string | undefined
+    readonly refresh: boolean
+  }
 }
 
 export interface InterimRole {
@@ -112,9 +117,9 @@ function hasPendingAction({ name, attributes, children }: Element): boolean {
   return name !== 'configuration' && children.some(hasPendingAction)
 }
 
-/** A cleanup that names a node ends the shutdown locks of its resources there. */
+/** A refresh that names a node ends the shutdown locks of its resources there. */
 function withoutLocks(root: Element, { cleanup }: Proposal): Element {
-  if (cleanup?.node === undefined) return root
+  if (cleanup?.node === undefined || !cleanup.refresh) return root
   const unlocked = (one: Element): Element => {
     if (one.name !== 'lrm_resource') return { ...one, children: one.children.map(unlocked) }
     const { 'shutdown-lock': _, ...attributes } = one.attributes
@@ -185,9 +190,19 @@ function settled(root: Element, proposal: Proposal, now: number): Settled & { re
   const start = interim ? reconfigured({ ...scope, start: interim.at }, root).start : startOf(scope, proposal)
   const following = (earlier: Scene | undefined, last: Scene): Scene =>
     rec({ ...last, done: new List([...(earlier?.done ?? []), ...last.done]) })
-  const reaction = following(interim, reactor.react(start))
+  const reaction = following(interim, cleansNothing(scope, proposal) ? reactor.rest(start) : reactor.react(start))
   const scene = reaction.finish.kind === 'Rests' ? following(reaction, reactor.settle(reaction.at)) : reaction
   return { subject, reactor, scene, reaction, scope: { ...scope, start: scene.at } }
+}
+
+/** The controller computes no transition after a cleanup that has changed no history. */
+function cleansNothing({ start }: Scope, { cleanup }: Proposal): boolean {
+  if (!cleanup || cleanup.refresh) return false
+  const request = rec({ resource: null, node: null, alone: false, refresh: false, task: null, interval: null })
+  return start.cib.nodes.items
+    .filter(one => one.name === (cleanup.node ?? one.name))
+    .map(nodeHistoryOf)
+    .every(history => same(history, afterCleanup(history, request, setOf(cleanup.resources))))
 }
 
 function startOf({ start, site }: Scope, { fence, confirmFenced, cleanup }: Proposal): Situation {

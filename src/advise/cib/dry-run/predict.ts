@@ -34,6 +34,6 @@ async function proposalOf(request: CheckedRequest, live: Element, cibOf: CibQuer
       return cibOf({ do: 'resources-edit', action, node: request.node, dryRun: true })
     }
     case 'resources-cleanup':
-      return { cleanup: { resources: request.primitives, node: request.node } }
+      return { cleanup: { resources: request.primitives, node: request.node, refresh: request.refresh } }
   }
 }

@@ -76,6 +76,11 @@ export class Reactor {
     return this.#run(from, true)
   }
 
+  /** The scene in which no transition is computed. */
+  rest(at: Situation): Scene {
+    return rec({ at, survey: this.plan(at.cib).survey, finish: rests, done: actionsOf([]) })
+  }
+
   #run(from: Situation, asController: boolean): Scene {
     const keys: string[] = []
     const rounds: Round[] = []
@@ -91,7 +96,7 @@ export class Reactor {
       keys.push(key)
       rounds.push(round)
       if (asController && !causesTransition(at.cib, round))
-        return rec({ at: round.at, survey: this.plan(round.at.cib).survey, finish: rests, done: actionsOf(rounds) })
+        return rec({ ...this.rest(round.at), done: actionsOf(rounds) })
       at = round.at
     }
   }
