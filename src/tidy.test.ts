@@ -243,6 +243,7 @@ describe('tidy', () => {
       'src/runtime/resources/agents/trial.ts',
       'src/runtime/pacemaker-tools/wrapper.ts',
       'src/runtime/resources/agents/fence-muster.ts',
+      'src/runtime/resources/agents/fence-null.ts',
       'src/api/runtime.ts',
       'src/client/index.ts',
       'src/core/index.ts',

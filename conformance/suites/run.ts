@@ -11,6 +11,7 @@ import { captures } from './captures/suite.ts'
 import { runInChild } from './child-process.ts'
 import { cibSchema } from './cib-schema/suite.ts'
 import { cibTexts } from './cib-texts/suite.ts'
+import { commandLine } from './command-line/suite.ts'
 import { corosyncConf } from './conf/suite.ts'
 import { corosyncIpc } from './corosync-ipc/suite.ts'
 import { explain } from './explain/suite.ts'
@@ -60,6 +61,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   vqsim,
   traces,
   programs,
+  'command-line': commandLine,
   'corosync-conf': corosyncConf,
   'booth-conf': boothConf,
   'tickets-live': ticketsLive,

@@ -57,11 +57,8 @@ test("a satellite's status has its uptime and parent, and no votes", async () =>
 })
 
 test.each([
-  [
-    true,
-    'muster satellites: refused. It adopts satellites only as a last resort until: muster satellites undrain op1\n',
-  ],
-  [false, 'muster satellites: refused\n'],
+  [true, 'muster satellite: refused. It adopts satellites only as a last resort until: muster satellite undrain op1\n'],
+  [false, 'muster satellite: refused\n'],
 ])('a refused drain says whether the parent stays drained: %s', async (drained, expected) => {
   const state = stateFolder()
   const report = {

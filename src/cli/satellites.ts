@@ -28,7 +28,7 @@ export async function run(action: string, operands: readonly string[], options: 
     const expected = Object.hasOwn(operandsOf, action) ? operandsOf[action] : undefined
     if (!expected) throw new Misuse(`unknown action ${action}; expected ${Object.keys(operandsOf).join(', ')}`)
     if (operands.length !== expected.length)
-      throw new Misuse(`usage: muster satellites ${[action, ...expected].join(' ')}`)
+      throw new Misuse(`usage: muster satellite ${[action, ...expected].join(' ')}`)
     const node = nodeAt(options.state)
     const report = await node<SatellitesReport>({ do: 'satellites' })
     if (action !== 'list') return await moveSatellites(node, requestOf(action, operands, report), report, options)
@@ -37,7 +37,7 @@ export async function run(action: string, operands: readonly string[], options: 
   } catch (error) {
     const { message } = error as Error
     if (options.json) process.stdout.write(`${JSON.stringify({ error: message })}\n`)
-    else process.stderr.write(`muster satellites: ${message}\n`)
+    else process.stderr.write(`muster satellite: ${message}\n`)
     return error instanceof Refusal ? 1 : 4
   }
 }
@@ -56,7 +56,7 @@ function idOf(
 ): number {
   const found = rows.find(({ node }) => String(node) === operand) ?? rows.find(({ name }) => name === operand)
   if (found) return found.node
-  throw new Misuse(`there is no ${what} with the name or nodeid ${operand}; muster satellites list shows them`)
+  throw new Misuse(`there is no ${what} with the name or nodeid ${operand}; muster satellite list shows them`)
 }
 
 async function moveSatellites(
@@ -98,7 +98,7 @@ async function moveSatellites(
     const loads = after.parents.filter(one => one.member && one.capacity !== 0)
     const now = loads.map(one => `${name(one.node)} has ${one.satellites}${one.drained ? ' (drained)' : ''}`)
     process.stdout.write(`moved ${moved.length} satellite${moved.length === 1 ? '' : 's'}; ${now.join(', ')}\n`)
-    if (error) process.stderr.write(`muster satellites: ${error}\n`)
+    if (error) process.stderr.write(`muster satellite: ${error}\n`)
   }
   return error ? 1 : 0
 }
@@ -110,7 +110,7 @@ async function explained(error: unknown, node: Ask, request: NodeRequest): Promi
   const parent = parents.find(one => one.node === request.parent)
   if (!parent?.drained) throw error
   throw new Refusal(
-    `${error.message}. It adopts satellites only as a last resort until: muster satellites undrain ${shellWord(String(parent.name ?? parent.node))}`,
+    `${error.message}. It adopts satellites only as a last resort until: muster satellite undrain ${shellWord(String(parent.name ?? parent.node))}`,
   )
 }
 

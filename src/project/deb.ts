@@ -1,5 +1,15 @@
 import { execFileSync } from 'node:child_process'
-import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { packageRoot } from '../specs/project.ts'
@@ -16,6 +26,7 @@ export function buildDeb(folder: string, version: string = manifest().version): 
   try {
     addProgram(path.join(root, home))
     addSystemFiles(root)
+    addHelp(root)
     const kilobytes = Number.parseInt(run('du', '-sk', root), 10)
     write(path.join(root, 'DEBIAN/control'), control(version, architecture, kilobytes))
     run('chmod', '-R', 'u+w,go-w,a+rX', root)
@@ -53,6 +64,22 @@ function addSystemFiles(root: string): void {
   const modules = `The modules in /${home}/node_modules have their own licences, in their folders.\n`
   write(path.join(root, 'usr/share/doc/muster-ha/copyright'), [modules, ...licences].join('\n'))
   mkdirSync(path.join(root, 'etc/muster'), { recursive: true })
+}
+
+/** Adds manual pages and completion. The manual's examples are written for a checkout, so they lose their `npx`. */
+function addHelp(root: string): void {
+  const manual = `${home}/src/docs`
+  const muster = (...words: readonly string[]): string =>
+    run(process.execPath, path.join(root, home, 'dist/src/cli/main.js'), ...words)
+  muster('manual-pages', path.join(root, 'usr/share/man/man1'), `/${manual}`)
+  run('gzip', '-9nr', path.join(root, 'usr/share/man'))
+  write(path.join(root, 'usr/share/bash-completion/completions/muster'), `${muster('completion', 'bash')}\n`)
+  write(path.join(root, 'usr/share/zsh/vendor-completions/_muster'), `${muster('completion', 'zsh')}\n`)
+  const pages = readdirSync(path.join(root, manual), { recursive: true, encoding: 'utf8' }).filter(one =>
+    one.endsWith('.md'),
+  )
+  for (const file of [path.join(root, home, 'README.md'), ...pages.map(one => path.join(root, manual, one))])
+    write(file, readFileSync(file, 'utf8').replaceAll('npx muster ', 'muster '))
 }
 
 function licenceOfNode(): string {

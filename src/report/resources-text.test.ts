@@ -54,7 +54,9 @@ test('the page lists pending actions, notes, failures and granted tickets', () =
   expect(text).toMatch(/^Ring 1\.11: partition WITHOUT quorum, transition in progress\n/)
   expect(text).toContain('  * web (ocf:muster:Trial): Started alpha (stop on alpha)\n')
   expect(text).toContain('\n\nWhy\n\n')
-  expect(text).toMatch(/\n\nFailed Resource Actions \(--cleanup RESOURCE clears them\):\n {2}\* web: stop failed\n/)
+  expect(text).toMatch(
+    /\n\nFailed Resource Actions \(muster resource cleanup RESOURCE clears them\):\n {2}\* web: stop failed\n/,
+  )
   expect(text).toMatch(/\n\nTickets:\n {2}\* shop: granted\n$/)
 })
 
@@ -87,7 +89,7 @@ test('clones and groups are nested, with roles and marks; agent output stays on 
     '      * disk (ocf:muster:Trial): Promoted alpha, Unpromoted gamma, FAILED beta (unmanaged)',
     '      * sql (ocf:muster:Trial):  Stopped (disabled)',
     ...['', 'Node Attributes:', '  * alpha: note="a\\nb" rack=1'],
-    ...['', 'Failed Resource Actions (--cleanup RESOURCE clears them):'],
+    ...['', 'Failed Resource Actions (muster resource cleanup RESOURCE clears them):'],
     ...['  * sql: monitor timed out on beta (interval 0.5s, fail count 2): no\\x1b[2J', ''],
   ])
 })

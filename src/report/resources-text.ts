@@ -41,8 +41,8 @@ export function resourcesText(status: ResourcesStatus): string {
     ...['', 'Full List of Resources:', ...resourceLines(status)],
     ...(notes.length > 0 ? ['', ...notes] : []),
     ...section('Node Attributes:', nodes.flatMap(attributeLine)),
-    ...section('Moves and Bans (--clear RESOURCE removes them):', constraints),
-    ...section('Failed Resource Actions (--cleanup RESOURCE clears them):', failures),
+    ...section('Moves and Bans (muster resource clear RESOURCE removes them):', constraints),
+    ...section('Failed Resource Actions (muster resource cleanup RESOURCE clears them):', failures),
     ...section('Tickets:', granted),
     '',
   ].join('\n')

@@ -40,7 +40,7 @@ export function commandName(from = process.cwd(), root = packageRoot()): 'muster
   const isThisCopy = (folder: string): boolean => existsSync(folder) && realpathSync(folder) === realpathSync(root)
   for (let folder = path.resolve(from); folder !== path.dirname(folder); folder = path.dirname(folder)) {
     if (!existsSync(path.join(folder, 'package.json'))) continue
-    const isCheckout = isThisCopy(folder) && path.basename(path.dirname(folder)) !== 'node_modules'
+    const isCheckout = isThisCopy(folder) && existsSync(path.join(folder, 'tsconfig.json'))
     return isCheckout || isThisCopy(path.join(folder, 'node_modules', 'muster-ha')) ? 'npx muster' : 'muster'
   }
   return 'muster'

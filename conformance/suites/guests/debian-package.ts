@@ -10,9 +10,14 @@ async function run(lab: Guests): Promise<undefined> {
   await lab.each('dpkg --purge muster-ha; test ! -e /usr/lib/muster-ha; test -z "$(command -v node muster)"')
   await lab.on(1, 'dpkg --purge --force-depends pacemaker-cli-utils')
   const [, besidePacemaker = ''] = await lab.each('dpkg -i /root/muster-ha.deb')
-  lab.expect("Pacemaker's tools are left in place", /run: muster tools --install/.test(besidePacemaker))
+  lab.expect("Pacemaker's tools are left in place", /run: muster tools install/.test(besidePacemaker))
   await lab.on(2, 'head -c 4 /usr/sbin/cibadmin | grep -q ELF')
   await lab.prints(1, 'muster --version; systemctl is-active muster', new RegExp(`^${packageVersion()}\ninactive$`))
+  await lab.on(
+    1,
+    'dpkg -L muster-ha | grep -q man1/muster-resource.1.gz; ! grep -r "npx muster " /usr/lib/muster-ha/src/docs',
+  )
+  await lab.on(1, `bash -c '. /usr/share/bash-completion/completions/muster; complete -p muster'`)
 
   await configure(lab, cib([power, address], ['<rsc_location id="prefer" rsc="address" node="g1" score="50"/>']))
   await lab.each('systemctl start muster')

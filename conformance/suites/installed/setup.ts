@@ -17,7 +17,7 @@ export const setups: readonly Scenario[] = [
     async run(c) {
       const [first, second, third] = c.hosts as [Host, Host, Host]
       await emptyHosts(c)
-      await setUp(c, first, `--name shop ${nodeOf(first)} ${nodeOf(second)}`, 'muster resources --fence')
+      await setUp(c, first, `--name shop ${nodeOf(first)} ${nodeOf(second)}`, 'muster fence reboot')
       await c.idle([first, second])
       await c.active('db', first, second)
       await first.shell(`sed -i '1i # Maintained by the shop team.' ${conf}`)

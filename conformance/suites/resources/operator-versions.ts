@@ -89,7 +89,7 @@ export function cibScenarios(folder: string, home: string, { type, where }: Sess
         await expect('alpha has no quorum', now => !now.quorate)
         await type('resources --disable site', {
           code: 1,
-          prints: [/: this partition has no quorum\. .*muster quorum --expected/],
+          prints: [/: this partition has no quorum\. .*muster quorum expected/],
         })
         await Promise.all([nodes.node('beta').start(), nodes.node('gamma').start()])
         await expect(

@@ -116,11 +116,13 @@ export function commandScenarios(
         await expect('slow is being stopped', now => now.of('slow').doing.includes('stop on gamma'))
         await nodes.node('beta').kill()
         rmSync(stateFile(folder, 'db', 'beta'))
-        check('the restart', await command.ended, { code: 4, prints: [/slow may stay stopped.*--enable slow/] })
+        check('the restart', await command.ended, { code: 4, prints: [/slow may stay stopped.*resource enable slow/] })
         await expect('fencing fails', now => now.notes.some(one => one.includes('--confirm-fenced beta')))
         await type('resources --confirm-fenced beta --dry-run', { prints: [/alpha is lost: .*web stay down/] })
         await type('resources --confirm-fenced beta --wait')
-        await type('resources', { prints: [/OFFLINE: \[ beta \]/, /slow is held stopped by a restart.*--enable slow/] })
+        await type('resources', {
+          prints: [/OFFLINE: \[ beta \]/, /slow is held stopped by a restart.*resource enable slow/],
+        })
         same('slow', journal().at(-1), 'gamma stop')
         await type('resources --enable power')
         await type('resources --enable slow --wait')

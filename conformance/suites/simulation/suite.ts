@@ -25,7 +25,7 @@ export async function simulation(): Promise<SuiteResult> {
     enough: () => performance.now() > end,
   })
   const failures = found
-    ? [{ name: `seed ${found.seed}`, lines: counterexampleLines(found, 'muster cluster --simulate') }]
+    ? [{ name: `seed ${found.seed}`, lines: counterexampleLines(found, 'muster simulate cluster') }]
     : []
   const told = [tallyText(seed, tally), `${tally.dryRuns} changes did what their dry runs said`]
   const { runs, faults } = tally

@@ -187,7 +187,7 @@ function repeatCommand({ config, faults, duration, views, cib }: ClusterOptions,
   const more = [
     cib === undefined ? '' : ` --cib ${shellWord(cib)}`,
     views === undefined ? '' : ` --views ${shellWord(views)}`,
-    faults === undefined ? '' : ` --faults ${shellWord(faults)}`,
+    faults === undefined ? '' : ` --fault-script ${shellWord(faults)}`,
     duration === undefined ? '' : ` --duration ${duration}`,
   ]
   return `muster cluster --config ${shellWord(config)} --seed ${seed}${more.join('')}`

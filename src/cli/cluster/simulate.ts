@@ -22,13 +22,13 @@ interface SimulateOptions extends Partial<ClusterOptions> {
 
 const longestDuration = 86_400
 
-/** Runs `muster cluster --simulate`. Exit codes: 0 no seed violates a property, 1 a seed does, 4 misuse. */
+/** Runs `muster simulate cluster`. Exit codes: 0 no seed violates a property, 1 a seed does, 4 misuse. */
 export async function run(options: SimulateOptions): Promise<number> {
   try {
     return await simulate(options)
   } catch (error) {
     if (!(error instanceof ConfigurationError)) throw error
-    process.stderr.write(`muster cluster: ${error.message}\n`)
+    process.stderr.write(`muster simulate cluster: ${error.message}\n`)
     return 4
   }
 }
@@ -50,7 +50,7 @@ async function simulate(options: SimulateOptions): Promise<number> {
   const { found } = result
   const flags = (['config', 'cib', 'duration', 'mutant'] as const).filter(flag => options[flag] !== undefined)
   const command = [
-    'muster cluster --simulate',
+    'muster simulate cluster',
     ...flags.map(flag => `--${flag} ${shellWord(String(options[flag]))}`),
   ].join(' ')
   const lines = options.json
@@ -81,7 +81,7 @@ function variantOf({ variant }: SimulateOptions): number[] | undefined {
 async function setupOf({ config, cib }: SimulateOptions): Promise<Setup | undefined> {
   if (config === undefined && cib === undefined) return undefined
   if (config === undefined || cib === undefined)
-    throw new ConfigurationError('--simulate takes both --config and --cib, or neither for random clusters')
+    throw new ConfigurationError('a simulation takes both --config and --cib, or neither for random clusters')
   const { conf, diagnostics, text } = await loadCorosyncConf(config, 'Muster')
   process.stderr.write(renderDiagnostics([...diagnostics, ...(conf ? ignoredOptions(conf) : [])], config, text))
   if (!conf) throw new ConfigurationError(`nodes cannot run ${config}`)

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { program, verbs } from './program.ts'
+import { leavesOf } from './noun.ts'
+import { commands, program } from './program.ts'
 import { reference } from './testing/reference.ts'
 
 test('the command reference matches the definitions', async () => {
@@ -10,13 +11,18 @@ test('the help lists every verb under its use', () => {
   const headings = program()
     .helpInformation()
     .match(/^\w.*(?=:$)/gm)
-  expect(headings).toEqual(['Options', ...Object.keys(verbs)])
+  expect(headings).toEqual(['Options', ...Object.keys(commands)])
 })
 
-test('examples call their own verb with options that it has', () => {
-  for (const verb of Object.values(verbs).flat())
+const leaves = Object.values(commands).flat().flatMap(leavesOf)
+
+test('every action has an example that calls it with options that it lists', () => {
+  for (const [words, verb] of leaves) {
+    expect(verb.examples, words).not.toEqual([])
+    const listed = verb.options.filter(one => !one.hidden).map(one => one.long)
     for (const example of verb.examples) {
-      expect(example).toContain(`muster ${verb.name()}`)
-      for (const flag of example.match(/--[\w-]+/g) ?? []) expect(verb.options.map(one => one.long)).toContain(flag)
+      expect(example).toContain(`muster ${words}`)
+      for (const flag of example.match(/--[\w-]+/g) ?? []) expect(listed).toContain(flag)
     }
+  }
 })

@@ -1,5 +1,8 @@
-import { InvalidArgumentError } from 'commander'
-import { json, promises, setExitCode, Verb, wholeNumber } from './verb.ts'
+import { InvalidArgumentError, Option } from 'commander'
+import { Noun } from './noun.ts'
+import { satelliteActions } from './operating.ts'
+import { nodeActions } from './resources.ts'
+import { json, promises, released, setExitCode, Verb, wholeNumber } from './verb.ts'
 
 function daemon(verb: Verb): Verb {
   return verb
@@ -21,11 +24,11 @@ function size(text: string): number {
   return Number(digits) * 2 ** (unit === 'G' ? 30 : 20)
 }
 
-export const node: Verb = daemon(
+const runNode: Verb = daemon(
   new Verb(
-    'node',
+    'run',
     'run one node of a corosync.conf, or one member of a booth.conf',
-    'muster node --config corosync.conf --id 1',
+    'muster node run --config corosync.conf --id 1',
   )
     .option(
       '--config <file>',
@@ -45,28 +48,48 @@ export const node: Verb = daemon(
   .option('--satellites <file>', 'a satellites file, in place of the satellites section of the corosync.conf')
   .addOption(promises('manual'))
   .option('--trace-secrets', 'with --trace: also record each CIB in clear, with its passwords')
-  .option(
-    '--cib <file>',
-    "run the resources of this CIB; for a booth.conf: the command, or a node's state folder, that receives ticket changes",
+  .option('--cib <file>', 'run the resources of this CIB')
+  .optionsGroup('For a booth.conf:')
+  .addOption(
+    new Option(
+      '--ticket-command <command>',
+      'the command that receives ticket changes (default: crm_ticket)',
+    ).conflicts('cib'),
   )
-  .option('--registry', 'for a booth.conf: never two owners of a ticket, if all members use this option')
+  .addOption(
+    new Option('--site-state <folder>', 'write tickets to the Muster node with this state folder').conflicts([
+      'cib',
+      'ticketCommand',
+    ]),
+  )
+  .option('--registry', 'never two owners of a ticket, if all members use this option')
   .option(
     '--floating',
     'with --registry: the member is a cluster resource, and its site keeps its tickets when it moves',
   )
   .option('--tls <folder>', 'with --registry: use mutual TLS, with ca.pem, cert.pem and key.pem from this folder')
   .option('--tls-port <port>', "TCP port for --tls on all members (default: the booth.conf's port + 1)", wholeNumber)
-  .option('--replication <file>', 'for a booth.conf: what this site replicates and accepts, and its own values')
-  .action(async options => {
+  .option('--replication <file>', 'what this site replicates and accepts, and its own values')
+  .action(async ({ ticketCommand, siteState, ...given }) => {
+    // Up to release 0.2.0, `--cib` also stood for these two.
+    const cib = given.cib ?? ticketCommand ?? siteState
+    if (given.cib === undefined && cib !== undefined && given.config === undefined)
+      runNode.error('error: --ticket-command and --site-state need --config with a booth.conf')
+    const options = { ...given, ...(cib !== undefined && { cib }) }
     const { loadFrugally } = await import('../node/v8-tuning.ts')
     return setExitCode((await loadFrugally(() => import('../node/node.ts'))).run(options))
   })
 
-export const satellite: Verb = daemon(
+export const node: Noun = new Noun('node', 'run a node, or put one in standby', {
+  otherwise: runNode,
+  actions: [runNode, ...nodeActions],
+})
+
+const runSatellite = daemon(
   new Verb(
-    'satellite',
+    'run',
     'run a node outside the ring, attached to a parent in it',
-    'muster satellite --config corosync.conf --id 101',
+    'muster satellite run --config corosync.conf --id 101',
   )
     .requiredOption('--config <file>', 'the corosync.conf, or a satellites file')
     .option('--id <nodeid>', 'nodeid of this satellite (default: by its address, else by its host name)', wholeNumber)
@@ -75,29 +98,34 @@ export const satellite: Verb = daemon(
     .option('--corosync-ipc', "serve corosync's client libraries, except libvotequorum"),
 ).action(async options => setExitCode((await import('../satellite.ts')).run(options)))
 
-export const cluster: Verb = new Verb(
-  'cluster',
-  'run all nodes of a corosync.conf on loopback, inject faults, and check the traces',
-  'muster cluster --config corosync.conf --seed 7',
-)
-  .option('--config <file>', 'the corosync.conf; required, except with --simulate')
-  .option('--faults <script>', 'fault script, with lines such as `2s kill 3`')
-  .option('--seed <n>', 'inject random faults from this seed', wholeNumber)
-  .option('--duration <seconds>', 'how long to run', wholeNumber)
-  .option('--directory <folder>', 'folder for traces and state')
-  .option('--views <group>', 'add this group with views, and run one member process per node')
-  .option('--cib <file>', 'run the resources of this CIB; use fence_muster as its fence agent')
-  .option('--simulate', 'run in simulated time with simulated agents; without --config and --cib, random clusters')
-  .option('--runs <n>', 'with --simulate: number of consecutive seeds (default: 100)', wholeNumber)
-  .option('--steer', 'with --simulate: also run variants of the schedules that reach new branches of the specs')
-  .option('--variant <numbers>', 'with --simulate: run this variant of the seed, as a steered search prints it')
-  .option('--logs', 'with --simulate: print the logs of the last run')
-  .option('--mutant <name>', 'with --simulate: run with this named mutant of the shipped specs')
-  .option(...json)
-  .action(async (options, verb) => {
-    if (options.simulate) return setExitCode((await import('../cluster/simulate.ts')).run(options))
-    if (options.config === undefined) verb.error("error: required option '--config <file>' not specified")
-    for (const flag of ['runs', 'steer', 'variant', 'logs', 'mutant'])
-      if (flag in options) verb.error(`error: --${flag} requires --simulate`)
-    return setExitCode((await import('../cluster/cluster.ts')).run(options))
-  })
+export const satellite: Noun = new Noun('satellite', 'run a node outside the ring, or choose its parent', {
+  otherwise: runSatellite,
+  actions: [runSatellite, ...satelliteActions],
+})
+
+export const cluster: Verb = released(
+  new Verb(
+    'cluster',
+    'run all nodes of a corosync.conf on loopback, inject faults, and check the traces',
+    'muster cluster --config corosync.conf --seed 7',
+  )
+    .option('--config <file>', 'the corosync.conf (required)')
+    .addOption(
+      new Option('--fault-script <file>', 'inject these faults, with lines such as `2s kill 3`').conflicts('faults'),
+    )
+    .option('--seed <n>', 'inject random faults from this seed', wholeNumber)
+    .option('--duration <seconds>', 'how long to run', wholeNumber)
+    .option('--directory <folder>', 'folder for traces and state')
+    .option('--views <group>', 'add this group with views, and run one member process per node')
+    .option('--cib <file>', 'run the resources of this CIB; use fence_muster as its fence agent')
+    .option(...json),
+  ...['--faults <script>', '--simulate', '--steer', '--variant <numbers>', '--logs', '--mutant <name>'],
+  new Option('--runs <n>').argParser(wholeNumber),
+).action(async ({ faultScript, ...given }, verb) => {
+  const options = { ...given, ...(faultScript !== undefined && { faults: faultScript }) }
+  if (options.simulate) return setExitCode((await import('../cluster/simulate.ts')).run(options))
+  if (options.config === undefined) verb.error("error: required option '--config <file>' not specified")
+  for (const flag of ['runs', 'steer', 'variant', 'logs', 'mutant'])
+    if (flag in options) verb.error(`error: --${flag} is an option of muster simulate cluster`)
+  return setExitCode((await import('../cluster/cluster.ts')).run(options))
+})

@@ -1,6 +1,8 @@
+import { Option } from 'commander'
 import type { DaemonKind } from '../../runtime/control/state-folder.ts'
 import { refuse } from '../shared/refuse.ts'
-import { json, setExitCode, Verb, wholeNumber } from './verb.ts'
+import { Noun } from './noun.ts'
+import { json, released, setExitCode, Verb, wholeNumber } from './verb.ts'
 
 export const state = [
   '--state <folder>',
@@ -17,35 +19,80 @@ export const status: Verb = new Verb(
   .option(...json)
   .action(async options => setExitCode(withState(options, (await import('../status.ts')).run)))
 
-export const quorum: Verb = new Verb(
-  'quorum',
-  'show quorum or change votes, like corosync-quorumtool',
-  'muster quorum --state /var/lib/muster/1',
-)
-  .option(...state)
-  .option(...watch)
-  .option('--expected <votes>', 'set expected votes on all nodes', wholeNumber)
-  .option('--votes <votes>', 'set the votes of a node', wholeNumber)
-  .option('--node <nodeid>', 'the node for --votes (default: the local node)', wholeNumber)
-  .option('--cancel-wait-for-all', 'cancel wait_for_all on all nodes')
-  .option(...json)
-  .action(async options => setExitCode(withState(options, (await import('../quorum.ts')).run)))
+function callingQuorum(verb: Verb, translate: (...operands: number[]) => object = () => ({})): Verb {
+  return verb
+    .option(...state)
+    .option(...json)
+    .action(async () => {
+      const options = { ...verb.opts(), ...translate(...verb.processedArgs) }
+      return setExitCode(withState(options as never, (await import('../quorum.ts')).run))
+    })
+}
 
-export const satellites: Verb = new Verb(
-  'satellites <action> [operands...]',
-  'manage the parents of satellites: list, move, drain, undrain, rebalance',
-  'muster satellites list',
-  'muster satellites move compute1 op2',
-  'muster satellites drain op1',
+const quorumStatus = callingQuorum(
+  released(
+    new Verb('status', 'show the votes, and whether there is quorum', 'muster quorum status --watch').option(...watch),
+    ...['--expected <votes>', '--votes <votes>', '--node <nodeid>'].map(one => new Option(one).argParser(wholeNumber)),
+    '--cancel-wait-for-all',
+  ),
 )
-  .option(...state)
-  .option('--timeout <seconds>', 'how long to wait for the satellites that move (default: 60)', wholeNumber)
-  .option(...json)
-  .action(async (action, operands, options) =>
-    setExitCode(
-      withState(options, async all => (await import('../satellites.ts')).run(action, operands, all), ['node']),
+
+export const quorum: Noun = new Noun('quorum', 'show quorum or change votes, like corosync-quorumtool', {
+  otherwise: quorumStatus,
+  actions: [
+    quorumStatus,
+    callingQuorum(
+      new Verb('expected', 'set the expected votes on all nodes', 'muster quorum expected 1').argument(
+        '<votes>',
+        '',
+        wholeNumber,
+      ),
+      expected => ({ expected }),
     ),
-  )
+    callingQuorum(
+      new Verb('votes', 'set the votes of a node (default: the local one)', 'muster quorum votes 2 3')
+        .argument('<votes>', '', wholeNumber)
+        .argument('[nodeid]', '', wholeNumber),
+      (votes, node) => ({ votes, node }),
+    ),
+    callingQuorum(
+      new Verb(
+        'cancel-wait-for-all',
+        'stop waiting for absent nodes, on all nodes',
+        'muster quorum cancel-wait-for-all',
+      ),
+      () => ({ cancelWaitForAll: true }),
+    ),
+  ],
+})
+
+function steering(verb: Verb, action: readonly string[] = [verb.name()]): Verb {
+  if (verb.name() !== 'list')
+    verb.option('--timeout <seconds>', 'how long to wait for the satellites that move (default: 60)', wholeNumber)
+  return verb
+    .option(...state)
+    .option(...json)
+    .action(async () => {
+      const [name = '', ...operands] = [...action, ...verb.args]
+      const { run } = await import('../satellites.ts')
+      return setExitCode(withState(verb.opts<{ state: string }>(), options => run(name, operands, options), ['node']))
+    })
+}
+
+/** The actions of `muster satellite` that are sent to a ring node. */
+export const satelliteActions: readonly Verb[] = [
+  new Verb('list', 'show the satellites and their parents', 'muster satellite list'),
+  new Verb('move <satellite> <node>', 'give it another parent', 'muster satellite move compute1 beta'),
+  new Verb('drain <node>', 'move all satellites off this parent, and keep them off', 'muster satellite drain alpha'),
+  new Verb('undrain <node>', 'let it be a parent again', 'muster satellite undrain alpha'),
+  new Verb('rebalance', 'spread the satellites over the parents', 'muster satellite rebalance'),
+].map(verb => steering(verb))
+
+/** The name of these actions up to release 0.2.0. */
+export const satellites: Verb = steering(
+  new Verb('satellites <action> [operands...]', 'the earlier form of satellite'),
+  [],
+)
 
 export const reload: Verb = new Verb(
   'reload',

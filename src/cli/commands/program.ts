@@ -1,52 +1,73 @@
-import { Command } from 'commander'
+import { Argument, type Command } from 'commander'
 import { packageVersion } from '../../specs/project.ts'
 import { check } from './check.ts'
+import { cib, tools } from './cib.ts'
 import { cluster, node, satellite } from './daemons.ts'
 import { conform, show } from './incidents.ts'
 import { explain, tour } from './learning.ts'
+import { type Definition, Program } from './noun.ts'
 import { quorum, reload, satellites, status } from './operating.ts'
 import { policy } from './policy.ts'
-import { fmt, gen, lsp, mutate, newProject, simulate, test } from './protocols.ts'
-import { cib, resources, tools } from './resources.ts'
+import { fmt, gen, lsp, mutate, newProject, test } from './protocols.ts'
+import { fence, maintenance, property, resource, resources } from './resources.ts'
 import { run } from './run.ts'
 import { setup } from './setup.ts'
+import { simulate } from './simulate.ts'
 import { certificates, ticket } from './ticket.ts'
-import type { Verb } from './verb.ts'
+import { Verb } from './verb.ts'
 
-/** All verbs by use, in the order of `muster --help` and of the command reference. */
-export const verbs: Readonly<Record<string, readonly Verb[]>> = {
-  'Check a cluster or a model': [check, policy],
-  'Explain an incident': [conform, show],
-  'Run a cluster': [
-    setup,
-    node,
-    satellite,
-    cluster,
-    status,
-    quorum,
-    satellites,
-    resources,
-    cib,
-    tools,
-    ticket,
-    certificates,
-    reload,
-  ],
-  'Write a protocol': [newProject, test, simulate, mutate, run, gen, fmt, lsp],
-  'Get help': [tour, explain],
+const about = 'High-availability cluster protocols: model-check them, run them, and check their traces'
+
+const completion: Verb = new Verb(
+  'completion',
+  'print the completion script for a shell',
+  'source <(muster completion bash)',
+)
+  .addArgument(new Argument('<shell>', 'which shell').choices(['bash', 'zsh']))
+  .action(async (shell: 'bash' | 'zsh') => {
+    const scripts = await import('./completion.ts')
+    process.stdout.write(scripts[`${shell}Completion`](Object.values(commands).flat()))
+  })
+
+const manualPages: Verb = new Verb('manual-pages <folder> <manual>', 'write the manual pages, for a package').action(
+  async (folder, manual) =>
+    (await import('./manual-pages.ts')).writeManualPages(folder, {
+      version: packageVersion(),
+      about,
+      commands,
+      manual,
+    }),
+)
+
+/** All commands by use, in the order of `muster --help` and of the command reference. */
+export const commands: Readonly<Record<string, readonly Definition[]>> = {
+  'Check a cluster or a model': [check, policy, simulate, cluster],
+  'Explain an incident': [explain, conform, show],
+  'Run a cluster': [setup, node, satellite, reload, tools, certificates],
+  'Operate a cluster': [status, resource, maintenance, fence, property, cib, quorum, ticket],
+  'Write a protocol': [newProject, test, mutate, run, gen, fmt, lsp],
+  'Get help': [tour, completion],
+}
+
+/** A list of commands is easier to read without `[options]` on each line. */
+function termOf(command: Command): string {
+  return `${command.name()} ${command.usage().replace(/^\[options\] ?/, '')}`.trim()
 }
 
 /** Builds the parser of the command line. */
 export function program(): Command {
-  const muster = new Command('muster')
-    .description('High-availability cluster protocols: model-check them, run them, and check their traces.')
+  const muster = new Program('muster')
+    .description(about)
     .version(packageVersion())
+    .configureHelp({ subcommandTerm: termOf })
     .exitOverride()
     .showHelpAfterError('(muster --help lists the commands)')
-    .addHelpText('after', '\nmuster COMMAND --help shows its options and examples.')
-  for (const [use, group] of Object.entries(verbs)) {
+    .addHelpText('after', '\nmuster COMMAND --help shows its actions, options and examples.')
+  for (const [use, group] of Object.entries(commands)) {
     muster.commandsGroup(`${use}:`)
-    for (const verb of group) muster.addCommand(verb.copyInheritedSettings(muster))
+    for (const command of group) muster.addCommand(command.copyInheritedSettings(muster))
   }
+  for (const unlisted of [resources, satellites, manualPages])
+    muster.addCommand(unlisted.copyInheritedSettings(muster), { hidden: true })
   return muster.helpCommand(true)
 }

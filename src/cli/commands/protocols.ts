@@ -12,20 +12,6 @@ export const test: Verb = new Verb('test', "check a project's models, scenarios,
   .option(...spec)
   .action(async options => setExitCode((await import('../test/project.ts')).run(options)))
 
-export const simulate: Verb = new Verb(
-  'simulate <models...>',
-  'run random walks through models and shrink any counterexample',
-  'muster simulate LowestMoves',
-)
-  .option('--seed <n>', 'random seed, to reproduce the walks', wholeNumber)
-  .option('--runs <n>', 'number of walks', wholeNumber)
-  .option('--depth <n>', 'steps per walk', wholeNumber)
-  .option('--max-seconds <s>', 'stop after this many seconds', wholeNumber)
-  .option('--max-memory <mb>', 'stop when the walks use this many MB', wholeNumber)
-  .option(...spec)
-  .option(...json)
-  .action(async (models, options) => setExitCode((await import('../simulate/simulate.ts')).run(models, options)))
-
 export const mutate: Verb = new Verb(
   'mutate <machines...>',
   'mutation testing: report which faults in a machine its models catch',

@@ -1,101 +1,205 @@
-import { InvalidArgumentError, Option } from 'commander'
+import { Option } from 'commander'
+import type { ResourcesOptions } from '../resources/resources.ts'
+import { forAnyChange, timeout } from './changes.ts'
+import { Noun } from './noun.ts'
 import { state, watch, withState } from './operating.ts'
-import { json, refusingRepeats, setExitCode, Verb, wholeNumber } from './verb.ts'
+import { json, released, setExitCode, Verb } from './verb.ts'
 
-function seconds(text: string): number {
-  const value = wholeNumber(text)
-  if (value < 1 || value > 86_400) throw new InvalidArgumentError('Expected 1 to 86400 seconds.')
-  return value
+/* The commands for resources, nodes, properties and fencing. Each is translated into the options of `cli/resources/resources.ts`. */
+
+type Request = Omit<ResourcesOptions, 'state'>
+type Translate = (...operands: never[]) => Request
+
+/** Operands of the form `name=value` are the last ones, and are passed on as they are. */
+function calling(verb: Verb, translate: Translate): Verb {
+  return verb.action(async () => {
+    const { run } = await import('../resources/resources.ts')
+    const request = Object.entries(translate(...(verb.processedArgs as never[]))).filter(([, one]) => one !== undefined)
+    const options = { ...verb.opts(), ...Object.fromEntries(request) } as ResourcesOptions
+    const pairs = verb.processedArgs.find(Array.isArray)
+    const command = verb.parent instanceof Noun ? verb.parent.name() : verb.name()
+    return setExitCode(withState(options, given => run(given, pairs, command), ['node']))
+  })
 }
 
-function forAnyChange(verb: Verb): Verb {
-  const complete = verb
-    .optionsGroup('With any change:')
-    .option('--dry-run', 'change nothing; print what would stop or move, and which faults would no longer be survived')
-    .option('--wait', 'wait until the cluster is idle; exit 3 if the change did not have its effect')
-    .option('--timeout <seconds>', 'how long to wait (default: 600)', seconds)
-  return refusingRepeats(complete)
+function change(verb: Verb, translate: Translate): Verb {
+  return calling(forAnyChange(verb), translate)
 }
 
-export const resources: Verb = forAnyChange(
-  new Verb(
-    'resources [name=value...]',
-    'show or manage the resources of a running cluster',
-    'muster resources --watch',
-    'muster resources --move web --node beta --dry-run',
-    'muster resources --set address ip=192.0.2.7 --wait',
-  )
-    .option(...state)
+function placing(verb: Verb): Verb {
+  return verb
+    .option('--promoted', 'only the promoted role')
+    .option('--lifetime <duration>', 'end after this duration of ISO 8601, such as PT30M or P1D')
+}
+
+const force = ['--force', 'set a name or value that looks mistyped'] as const
+
+const status = calling(
+  new Verb('status', 'show nodes, resources and failures', 'muster resource status --watch')
     .option(...watch)
-    .option(...json)
-    .optionsGroup('For a resource, group or clone:')
-    .option('--move <resource>', 'move it to --node, or away from where it is')
-    .option('--ban <resource>', 'keep it off --node, or off where it is')
-    .option('--clear <resource>', 'remove the constraints of --move and --ban')
-    .option('--enable <resource>', 'allow it to run')
-    .option('--disable <resource>', 'stop it, and keep it stopped')
-    .option('--restart <resource>', 'stop and start it, and wait for that')
-    .option('--set <resource>', 'set its parameters to name=value; name= deletes one')
-    .option('--meta <resource>', 'set its meta-attributes likewise')
-    .option('--cleanup [resource]', 'clear its fail counts and probe it again (default: all that have failed)')
-    .option('--node <node>', 'the node for --move, --ban, --clear, --restart, --cleanup or --maintenance')
-    .option('--promoted', 'move or ban only the promoted role')
-    .option('--lifetime <duration>', 'end the move or ban after this duration of ISO 8601, such as PT30M or P1D')
-    .optionsGroup('For nodes and the cluster:')
-    .option('--standby <node>', 'put the node in standby, also across restarts')
-    .option('--online <node>', 'take the node out of standby')
-    .addOption(
-      new Option('--maintenance <mode>', 'leave resources as they are: all, those of --node, or --resource').choices([
-        'on',
-        'off',
-      ]),
-    )
-    .option('--resource <resource>', 'the resource for --maintenance')
-    .option('--attribute <node>', 'set its attributes to name=value; name= deletes one')
-    .option('--transient', 'with --attribute: only until the node leaves the cluster')
-    .option('--property', 'set cluster properties likewise')
-    .option('--force', 'with --meta, --attribute or --property: set a name or value that looks mistyped')
-    .option('--replace <cib>', "replace the cluster's CIB, without the version check of muster cib")
-    .optionsGroup('Fencing:')
-    .option('--fence <node>', 'reboot the node with its fence device')
-    .option('--off', 'with --fence: power it off instead')
-    .option('--confirm-fenced <node>', 'declare that a lost node is off; if it is not, resources run twice')
-    .option('--fence-history', 'list completed, failed and pending fencing'),
-).action(async (pairs, options) => {
-  const { run } = await import('../resources/resources.ts')
-  return setExitCode(withState(options, given => run(given, pairs), ['node']))
+    .option('--wait', 'first wait until the cluster is idle')
+    .option(...timeout)
+    .option(...state)
+    .option(...json),
+  () => ({}),
+)
+
+export const resource: Noun = new Noun('resource', 'show, move and change the resources of a running cluster', {
+  otherwise: status,
+  actions: [
+    status,
+    change(
+      placing(
+        new Verb(
+          'move <resource> [node]',
+          'move it to this node, or away from where it is',
+          'muster resource move web beta --dry-run',
+        ),
+      ),
+      (move: string, node: string) => ({ move, node }),
+    ),
+    change(
+      placing(
+        new Verb(
+          'ban <resource> [node]',
+          'keep it off this node, or off where it is',
+          'muster resource ban web alpha --lifetime PT30M',
+        ),
+      ),
+      (ban: string, node: string) => ({ ban, node }),
+    ),
+    change(
+      new Verb('clear <resource> [node]', 'remove the constraints of move and ban', 'muster resource clear web'),
+      (clear: string, node: string) => ({ clear, node }),
+    ),
+    change(new Verb('enable <resource>', 'allow it to run', 'muster resource enable web --wait'), (enable: string) => ({
+      enable,
+    })),
+    change(
+      new Verb('disable <resource>', 'stop it, and keep it stopped', 'muster resource disable web --wait'),
+      (disable: string) => ({ disable }),
+    ),
+    change(
+      new Verb('restart <resource> [node]', 'stop and start it, and wait for that', 'muster resource restart web'),
+      (restart: string, node: string) => ({ restart, node }),
+    ),
+    change(
+      new Verb(
+        'set <resource> <name=value...>',
+        'set its parameters; name= deletes one',
+        'muster resource set address ip=192.0.2.7 --wait',
+      ),
+      (set: string) => ({ set }),
+    ),
+    change(
+      new Verb(
+        'meta <resource> <name=value...>',
+        'set its meta-attributes; name= deletes one',
+        'muster resource meta web migration-threshold=3',
+      ).option(...force),
+      (meta: string) => ({ meta }),
+    ),
+    change(
+      new Verb(
+        'cleanup [resource] [node]',
+        'clear its fail counts and probe it again (default: all that have failed)',
+        'muster resource cleanup web',
+      ).option('--node <node>', 'only on this node, for a cleanup that names no resource'),
+      (cleanup: string | undefined, node: string) => ({ cleanup: cleanup ?? true, node }),
+    ),
+  ],
 })
 
-export const cib: Verb = forAnyChange(
-  new Verb(
-    'cib',
-    'export or change the CIB of a running cluster',
-    'muster cib > cib.xml',
-    'muster cib --replace cib.xml --dry-run',
-    'muster cib --rollback 41 --wait',
-  )
-    .option(...state)
-    .option('--no-status', 'export the configuration only')
-    .option('--epoch <n>', 'export this version from the history', wholeNumber)
-    .option('--history', 'list the last changes')
-    .option(...json)
-    .optionsGroup('Changes:')
-    .option('--replace <cib>', "replace the CIB, unless it has changed since the file's epoch; - reads standard input")
-    .option('--patch <patchset>', 'apply the output of crm_diff, unless the CIB has changed since its source version')
-    .option('--rollback <epoch>', 'restore the configuration of this epoch, as a new change', wholeNumber)
-    .option('--if-epoch <n>', 'refuse the change unless the CIB has this epoch', wholeNumber)
-    .option('--force', 'accept agents that this node lacks, and skip the version check unless --if-epoch is given')
-    .option('--message <text>', 'describe the change for the history'),
-).action(async options => setExitCode(withState(options, (await import('../resources/cib.ts')).run, ['node'])))
+/** The actions of `muster node` that change a running cluster. */
+export const nodeActions: readonly Verb[] = [
+  change(
+    new Verb('standby <node>', 'move its resources away, also across restarts', 'muster node standby beta --wait'),
+    (standby: string) => ({ standby }),
+  ),
+  change(
+    new Verb('online <node>', 'take it out of standby', 'muster node online beta').alias('unstandby'),
+    (online: string) => ({ online }),
+  ),
+  change(
+    new Verb(
+      'attribute <node> <name=value...>',
+      'set its attributes; name= deletes one',
+      'muster node attribute beta rack=2',
+    )
+      .option('--transient', 'only until the node leaves the cluster')
+      .option(...force),
+    (attribute: string) => ({ attribute }),
+  ),
+]
 
-export const tools: Verb = new Verb(
-  'tools',
-  "make pcs and crmsh work on Muster, by wrapping Pacemaker's tools",
-  'muster tools --install',
-  'muster tools --remove',
+export const property: Noun = new Noun('property', 'change the properties of a running cluster', {
+  actions: [
+    change(
+      new Verb(
+        'set <name=value...>',
+        'set cluster properties; name= deletes one',
+        'muster property set no-quorum-policy=freeze',
+      ).option(...force),
+      () => ({ property: true }),
+    ),
+  ],
+})
+
+function maintenanceAction(mode: 'on' | 'off', about: string): Verb {
+  const verb = new Verb(mode, about, `muster maintenance ${mode}`, `muster maintenance ${mode} --resource web`)
+    .option('--node <node>', 'only the resources on this node')
+    .option('--resource <resource>', 'only this resource')
+  return change(verb, () => ({ maintenance: mode }))
+}
+
+export const maintenance: Noun = new Noun('maintenance', 'stop or resume the management of resources', {
+  actions: [
+    maintenanceAction('on', 'leave resources as they are, and do not monitor them'),
+    maintenanceAction('off', 'manage resources again'),
+  ],
+})
+
+export const fence: Noun = new Noun('fence', 'fence a node, or list the fencing history', {
+  actions: [
+    change(
+      new Verb('reboot <node>', 'reboot the node with its fence device', 'muster fence reboot beta'),
+      (fence: string) => ({ fence }),
+    ),
+    change(
+      new Verb('off <node>', 'power the node off with its fence device', 'muster fence off beta'),
+      (fence: string) => ({
+        fence,
+        off: true,
+      }),
+    ),
+    change(
+      new Verb(
+        'confirm <node>',
+        'declare that a lost node is off; if it is not, resources run twice',
+        'muster fence confirm beta',
+      ),
+      (confirmFenced: string) => ({ confirmFenced }),
+    ),
+    calling(
+      new Verb('history', 'list completed, failed and pending fencing', 'muster fence history')
+        .option(...state)
+        .option(...json),
+      () => ({ fenceHistory: true }),
+    ),
+  ],
+})
+
+/** The form of releases up to 0.2.0, in which each action is an option. */
+export const resources: Verb = change(
+  released(
+    new Verb('resources [name=value...]', 'the earlier form of resource, node, property, maintenance and fence'),
+    ...['move', 'ban', 'clear', 'enable', 'disable', 'restart', 'set', 'meta', 'resource'].map(
+      one => `--${one} <resource>`,
+    ),
+    ...['node', 'standby', 'online', 'attribute', 'fence', 'confirm-fenced'].map(one => `--${one} <node>`),
+    ...['--watch', '--promoted', '--transient', '--property', '--force', '--off', '--fence-history'],
+    ...['--cleanup [resource]', '--lifetime <duration>', '--replace <cib>'],
+    new Option('--maintenance <mode>').choices(['on', 'off']),
+  ),
+  () => ({}),
 )
-  .addOption(new Option('--install', "put Pacemaker's tools aside, and wrappers in their place").conflicts('remove'))
-  .option('--remove', "restore Pacemaker's tools")
-  .option('--folder <folder>', 'where the tools are', '/usr/sbin')
-  .option('--state <folder>', 'state folder of the node that the wrappers call (default: the installed one)')
-  .action(async options => setExitCode((await import('../tools.ts')).run(options)))

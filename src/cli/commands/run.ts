@@ -16,21 +16,24 @@ function addresses(text: string, before: Readonly<Record<number, string>> = {}):
   return { ...before, ...Object.fromEntries(pairs) }
 }
 
-const real = (flags: string, about: string): Option =>
-  new Option(flags, about).conflicts('simulate').helpGroup('For a real node:')
-const simulated = (flags: string, about: string): Option =>
-  new Option(flags, about).conflicts('node').helpGroup('For a simulation:')
+const real = (flags: string, about: string): Option => new Option(flags, about).conflicts('simulate')
+/** Up to release 0.2.0, `muster simulate nodes` was `muster run --simulate`. */
+const simulated = (flags: string): Option => new Option(flags).conflicts('node').hideHelp()
 
-export const run: Verb = new Verb(
-  'run <model>',
-  'run one node of a model on real sockets, or all nodes in simulated time',
-  'muster run Lock --node 1',
+/** Adds the options that a real node and a simulation share. */
+export function runOptions(verb: Verb, duration: string): Verb {
+  return verb
+    .option('--app <module>', 'JavaScript module that exports any of app, codec, externs, machines, migrate, beforeRun')
+    .option('--trace <file>', 'record a trace')
+    .option('--duration <seconds>', duration, seconds)
+    .option(...spec)
+}
+
+export const run: Verb = runOptions(
+  new Verb('run <model>', 'run one node of a model on real sockets', 'muster run Lock --node 1'),
+  'stop after this long',
 )
-  .option('--app <module>', 'JavaScript module that exports any of app, codec, externs, machines, migrate, beforeRun')
-  .option('--trace <file>', 'record a trace')
-  .option('--duration <seconds>', 'stop after this long; with --simulate, the length of each run', seconds)
-  .option(...spec)
-  .option('--json', 'log JSON lines; with --simulate, print JSON')
+  .option('--json', 'log JSON lines')
   .addOption(real('--node <id>', 'which node of the model to run').argParser(wholeNumber))
   .addOption(
     real(
@@ -45,9 +48,9 @@ export const run: Verb = new Verb(
   .addOption(real('--listen <host[:port]>', 'bind to this address instead of its own'))
   .addOption(real('--transport <name>', "override the transport implied by the model's links").choices(['udp', 'tcp']))
   .addOption(real('--state <folder>', 'folder for persistent state (default: .muster/MODEL)'))
-  .addOption(simulated('--simulate', "run all nodes in simulated time, with the faults of the model's world"))
-  .addOption(simulated('--seed <n>', 'random seed, to reproduce the runs').argParser(wholeNumber))
-  .addOption(simulated('--runs <n>', 'number of runs (default: 100)').argParser(wholeNumber))
-  .addOption(simulated('--max-seconds <s>', 'start no further run after this long').argParser(wholeNumber))
-  .addOption(simulated('--operator', "send the signals of the world's operator even with --app"))
+  .addOption(simulated('--simulate'))
+  .addOption(simulated('--seed <n>').argParser(wholeNumber))
+  .addOption(simulated('--runs <n>').argParser(wholeNumber))
+  .addOption(simulated('--max-seconds <s>').argParser(wholeNumber))
+  .addOption(simulated('--operator'))
   .action(async (model, options) => setExitCode((await import('../run/run.ts')).run(model, options)))

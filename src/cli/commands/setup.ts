@@ -1,21 +1,39 @@
 import { Option } from 'commander'
-import { refusingRepeats, setExitCode, Verb } from './verb.ts'
+import { Noun } from './noun.ts'
+import { refusingRepeats, released, setExitCode, Verb } from './verb.ts'
 
-export const setup: Verb = refusingRepeats(
-  new Verb(
-    'setup [name=address...]',
-    'write the corosync.conf, key and first CIB of a new cluster, or add or remove a node',
-    'muster setup alpha=192.0.2.1 beta=192.0.2.2 gamma=192.0.2.3',
-    'muster setup --name shop alpha=192.0.2.1,198.51.100.1 beta=192.0.2.2,198.51.100.2',
-    'muster setup --add delta=192.0.2.4',
-  )
-    .addOption(new Option('--name <name>', 'name of the new cluster (default: muster)').conflicts(['add', 'remove']))
-    .addOption(new Option('--add <name=address>', 'add this node to the files').conflicts('remove'))
-    .option('--remove <name>', 'remove this node from the files')
+function calling(verb: Verb): Verb {
+  const complete = verb
     .option('--root <folder>', 'use etc/corosync and etc/muster below this folder', '/')
     .option(
       '--force',
       "replace existing files, keeping numbered backups; change the nodes despite the check's findings",
     )
-    .option('--dry-run', 'print and check the files, and write nothing'),
-).action(async (nodes, options) => setExitCode((await import('../setup/setup.ts')).run(nodes, options)))
+    .option('--dry-run', 'print and check the files, and write nothing')
+  return refusingRepeats(complete).action(async (operand: string | string[], options) => {
+    const { run } = await import('../setup/setup.ts')
+    return setExitCode(Array.isArray(operand) ? run(operand, options) : run([], { ...options, [verb.name()]: operand }))
+  })
+}
+
+const create = calling(
+  released(
+    new Verb(
+      'create [name=address...]',
+      'write the corosync.conf, key and first CIB of a new cluster',
+      'muster setup create alpha=192.0.2.1 beta=192.0.2.2 gamma=192.0.2.3',
+      'muster setup create --name shop alpha=192.0.2.1,198.51.100.1 beta=192.0.2.2,198.51.100.2',
+    ).addOption(new Option('--name <name>', 'name of the cluster (default: muster)').conflicts(['add', 'remove'])),
+    new Option('--add <name=address>').conflicts('remove'),
+    '--remove <name>',
+  ),
+)
+
+export const setup: Noun = new Noun('setup', 'write the files of a new cluster, or add or remove a node', {
+  otherwise: create,
+  actions: [
+    create,
+    calling(new Verb('add <name=address>', 'add a node to the files', 'muster setup add delta=192.0.2.4')),
+    calling(new Verb('remove <name>', 'remove a node from the files', 'muster setup remove delta')),
+  ],
+})

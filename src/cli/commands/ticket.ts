@@ -1,24 +1,54 @@
+import { Noun } from './noun.ts'
 import { state, withState } from './operating.ts'
-import { json, setExitCode, Verb } from './verb.ts'
+import { json, released, setExitCode, Verb } from './verb.ts'
 
-export const ticket: Verb = new Verb(
-  'ticket <action> [operands...]',
-  'manage booth tickets: list, grant, revoke, release, bid, attribute, replicate',
-  'muster ticket grant shop --state .muster/a',
-  'muster ticket bid shop 100 --failback',
-)
-  .option(...state)
-  .option('--immediate', 'grant even though an unreachable site may own the ticket')
-  .option('--failback', 'bid: take the ticket back from an owner with a lower bid')
-  .option('--delete', 'attribute: delete it')
-  .option('--dry-run', 'replicate: print the differences and change nothing')
-  .option('--force', "replicate: overwrite another site's own changes")
-  .option(...json)
-  .action(async (action, operands, options) =>
-    setExitCode(
-      withState(options, async all => (await import('../ticket/ticket.ts')).run(action, operands, all), ['ticket']),
-    ),
+/** `cli/ticket/ticket.ts` refuses the options that do not go with an action, so every action accepts them all. */
+function calling(verb: Verb, action: readonly string[] = [verb.name()]): Verb {
+  const others = ['--immediate', '--failback', '--delete', '--dry-run', '--force'].filter(
+    flag => !verb.options.some(one => one.long === flag),
   )
+  return released(verb, ...others)
+    .option(...state)
+    .option(...json)
+    .action(async () => {
+      const [name = '', ...operands] = [...action, ...verb.args]
+      const { run } = await import('../ticket/ticket.ts')
+      return setExitCode(withState(verb.opts<{ state: string }>(), options => run(name, operands, options), ['ticket']))
+    })
+}
+
+export const ticket: Noun = new Noun('ticket', 'grant, revoke and list the tickets of several sites', {
+  otherwise: calling(new Verb('ticket <action> [operands...]', 'an action that follows its options'), []),
+  actions: [
+    new Verb('list', 'show the owner and lease of each ticket', 'muster ticket list'),
+    new Verb('grant <ticket>', "grant it to this member's site", 'muster ticket grant shop').option(
+      '--immediate',
+      'grant even though an unreachable site may own the ticket',
+    ),
+    new Verb('revoke <ticket>', 'take it from its owner, and give it to no other site', 'muster ticket revoke shop'),
+    new Verb(
+      'release <ticket>',
+      'take it from its owner, so that another site can get it',
+      'muster ticket release shop',
+    ),
+    new Verb('bid <ticket> <value>', "set this site's bid for it", 'muster ticket bid shop 100 --failback').option(
+      '--failback',
+      'take the ticket back from an owner with a lower bid',
+    ),
+    new Verb(
+      'attribute <ticket> [name] [value]',
+      'list, show or set its attributes at this site',
+      'muster ticket attribute shop replica current',
+    ).option('--delete', 'delete the attribute'),
+    new Verb(
+      'replicate <ticket>',
+      "send its resources' configuration to the other sites",
+      'muster ticket replicate shop',
+    )
+      .option('--dry-run', 'print the differences and change nothing')
+      .option('--force', "overwrite another site's own changes"),
+  ].map(verb => calling(verb)),
+})
 
 export const certificates: Verb = new Verb(
   'certificates <booth.conf> <folder>',

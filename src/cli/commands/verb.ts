@@ -5,14 +5,21 @@ import { Command, InvalidArgumentError, Option } from 'commander'
 export class Verb extends Command {
   readonly examples: readonly string[]
 
-  constructor(usage: string, about: string, ...examples: readonly [string, ...string[]]) {
+  constructor(usage: string, about: string, ...examples: readonly string[]) {
     const [name, ...operands] = usage.split(' ')
     super(name)
     this.examples = examples
     for (const operand of operands) this.argument(operand)
     this.description(about)
-    this.addHelpText('after', [examples.length > 1 ? '\nExamples:' : '\nExample:', ...examples].join('\n  '))
+    if (examples.length > 0)
+      this.addHelpText('after', [examples.length > 1 ? '\nExamples:' : '\nExample:', ...examples].join('\n  '))
   }
+}
+
+/** Adds options of earlier releases, which keep working and which the help omits. */
+export function released(verb: Verb, ...options: readonly (Option | string)[]): Verb {
+  for (const option of options) verb.addOption((typeof option === 'string' ? new Option(option) : option).hideHelp())
+  return verb
 }
 
 /** Sets the exit code rather than exiting, so that buffered output is still written. */
@@ -31,7 +38,7 @@ export function repeated(text: string, before: readonly string[] = []): readonly
   return [...before, text]
 }
 
-/** Commander keeps the last value of a repeated option, so `--disable a --disable b` would silently leave a running. */
+/** Commander keeps the last value of a repeated option, so `--node a --node b` would silently leave out a. */
 export function refusingRepeats(verb: Verb): Verb {
   for (const option of verb.options.filter(one => (one.required || one.optional) && one.parseArg !== repeated)) {
     const key = option.attributeName()

@@ -10,11 +10,11 @@ import { type Ask, type NodeRequest, requestTimeoutMs, Unreachable } from '../sh
 import { type Change, type ChangeResult, cibChange, requireQuorum, wasDisconnected } from './change.ts'
 import { membersIn, stranded, vacated } from './goals.ts'
 
-// The actions of `muster resources` that are more than one edit of the CIB.
+// The actions on resources and nodes that are more than one edit of the CIB.
 
 const nameIn = (live: Element, node: string): string => unameOf(nodeIn(live, node))
 
-/** Unlike `muster cib --replace` it checks no version, and keeps standby that was set by command. */
+/** Unlike `muster cib replace` it checks no version, and keeps standby that was set by command. */
 export function replacing(cib: string, inFile: (line: string) => string): Change {
   return {
     make: cibChange({ do: 'resources-configure', cib }, inFile, 'checked').make,
@@ -65,7 +65,7 @@ export function restart(resource: string, on: string | undefined, timeout: numbe
     process.stderr.write(`muster resources: interrupted; the node completes the restart of ${resource}\n`)
     process.kill(process.pid, signal)
   }
-  const ifLost = `If the node has died, ${resource} may stay stopped: check on another node, and use --enable ${shellWord(resource)}`
+  const ifLost = `If the node has died, ${resource} may stay stopped: check on another node, and use muster resource enable ${shellWord(resource)}`
   return {
     make: async node => {
       for (const signal of signals) process.once(signal, interrupted)
@@ -88,7 +88,7 @@ export function fence(name: string, action: 'reboot' | 'off'): Change {
   return {
     make: node =>
       askWithAdvice(
-        'If it has fenced itself, --fence-history on another node shows that',
+        'If it has fenced itself, muster fence history on another node shows that',
         node,
         { do: 'fence', node: name, action },
         fencingMs,

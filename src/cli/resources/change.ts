@@ -78,7 +78,7 @@ export function cibChange(
 }
 
 const disconnectAdvice =
-  'The change may be made, and this node fenced: on another node, see muster cib --history and muster resources --fence-history'
+  'The change may be made, and this node fenced: on another node, see muster cib history and muster fence history'
 
 /** Whether the request was sent, but not answered. */
 export function wasDisconnected(error: unknown): boolean {
@@ -189,7 +189,7 @@ async function outcome(
     if (!(error instanceof Refusal || error instanceof Unreachable)) throw error
     const lost = error instanceof Unreachable
     const fenced = lost ? [] : await fencedSince().catch(() => [])
-    const advice = lost ? '. If this node was fenced, --fence-history on another node shows that' : ''
+    const advice = lost ? '. If this node was fenced, muster fence history on another node shows that' : ''
     return { changes: [], fenced, unmet: [...unexpected(fenced), error.message + advice], warnings: [] }
   }
 }

@@ -42,7 +42,7 @@ const takes = {
   rollback: [...editing, 'force'],
 }
 
-/** Prints the CIB or its history, or changes it. The exit codes are those of `muster resources`. */
+/** Prints the CIB or its history, or changes it. The exit codes are those of `muster resource`. */
 export function run(options: CibOptions): Promise<number> {
   return withErrorReport('cib', async () => {
     const { status, ...given } = options

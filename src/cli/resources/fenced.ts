@@ -12,4 +12,4 @@ export async function watchFencing(node: Ask): Promise<() => Promise<readonly st
   return async () => [...new Set((await fencings()).flatMap(one => (known.has(keyOf(one)) ? [] : one.target)))]
 }
 
-export const fencedText = (name: string): string => `${name} was fenced meanwhile (muster resources --fence-history)`
+export const fencedText = (name: string): string => `${name} was fenced meanwhile (muster fence history)`

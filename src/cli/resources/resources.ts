@@ -58,7 +58,7 @@ type Action = keyof typeof takes
 type ChangeAction = Exclude<Action, 'none' | 'watch' | 'fenceHistory'>
 
 /** The value of an action's option is its argument, or `true` if it has none. */
-interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action, string | true>>> {
+export interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action, string | true>>> {
   readonly state: string
   readonly node?: string
   readonly resource?: string
@@ -72,11 +72,11 @@ interface ResourcesOptions extends ChangeOptions, Readonly<Partial<Record<Action
 const withValues: readonly Action[] = ['set', 'meta', 'attribute', 'property']
 
 /**
- * `muster resources`: prints the status (0 with quorum, 2 without), or makes a change (0 done, 1 refused, 3 made, but `--wait` found its
+ * Prints the status (0 with quorum, 2 without), or makes a change (0 done, 1 refused, 3 made, but `--wait` found its
  * goal unmet). Exits with 4 on misuse, or if no node answers.
  */
-export function run(options: ResourcesOptions, pairs: readonly string[] = []): Promise<number> {
-  return withErrorReport('resources', async () => {
+export function run(options: ResourcesOptions, pairs: readonly string[] = [], command = 'resource'): Promise<number> {
+  return withErrorReport(command, async () => {
     const action = actionIn(options, takes)
     if (pairs.length > 0 && !withValues.includes(action))
       throw new Misuse(
@@ -118,7 +118,7 @@ async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: 
         ...cibChange({ ...edit, action, ...target, lifetime }),
         unmet: (action === 'move' ? moved : banned)(target),
         warnings: stranded,
-        hint: `A location constraint ${lifetime === undefined ? 'remains' : `applies for ${lifetime}, or`} until: muster resources --clear ${shellWord(name)}`,
+        hint: `A location constraint ${lifetime === undefined ? 'remains' : `applies for ${lifetime}, or`} until: muster resource clear ${shellWord(name)}`,
       }
     case 'clear':
       return cibChange({ ...edit, action, ...target })
@@ -198,7 +198,7 @@ async function show(node: Ask, options: ResourcesOptions): Promise<number> {
   const timeout = timeoutMsOf(options)
   const timedOut = (error: Error): boolean => {
     if (!(error instanceof Refusal)) throw error
-    process.stderr.write(`muster resources: ${error.message}\n`)
+    process.stderr.write(`muster resource: ${error.message}\n`)
     return true
   }
   const fencedSince = options.wait ? await watchFencing(node) : undefined

@@ -48,7 +48,9 @@ export async function run(name: string, options: Options): Promise<number> {
     if (options.simulate) return await simulated(model, appModule, options)
     if (options.node !== undefined) return await real(model, options.node, appModule, options)
     const nodes = model.nodes.map(({ id, group }) => (group === 'nodes' ? id : `${id} (${group})`))
-    throw new SetupError(`select a node of ${name} with --node (${nodes.join(', ')}), or run all with --simulate`)
+    throw new SetupError(
+      `select a node of ${name} with --node (${nodes.join(', ')}), or run all with muster simulate nodes`,
+    )
   } catch (error) {
     if (!(error instanceof SetupError)) throw error
     process.stderr.write(`muster: ${error.message.trimEnd()}\n`)
@@ -69,7 +71,7 @@ function repeatCommand({ name }: Model, seed: number, { spec, app, duration, ope
   const flags = Object.entries({ spec, app, duration: duration && duration / 1000, seed, runs: 1 })
     .filter(([, value]) => value !== undefined)
     .map(([flag, value]) => `--${flag} ${shellWord(String(value))}`)
-  return `muster run ${name} --simulate ${operator ? '--operator ' : ''}${flags.join(' ')}`
+  return `muster simulate nodes ${name} ${operator ? '--operator ' : ''}${flags.join(' ')}`
 }
 
 async function real(model: Model, id: number, appModule: AppModule, options: Options): Promise<number> {

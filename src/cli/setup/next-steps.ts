@@ -32,10 +32,10 @@ export function stepsToStart(conf: CorosyncConf, origin: Origin): Step[] {
     {
       text: `Add a fence device to the CIB${isPair(conf) ? `, ${raceAdvice}` : ''}, and test it`,
       commands: [
-        `${on(origin, first, 'muster cib --no-status')} > cib.xml`,
+        `${on(origin, first, 'muster cib export --no-status')} > cib.xml`,
         'editor cib.xml',
-        `${on(origin, first, 'muster cib --replace -')} < cib.xml`,
-        ...(nodes.length > 1 ? [on(origin, first, `muster resources --fence ${shellWord(target)}`)] : []),
+        `${on(origin, first, 'muster cib replace -')} < cib.xml`,
+        ...(nodes.length > 1 ? [on(origin, first, `muster fence reboot ${shellWord(target)}`)] : []),
       ],
     },
   ]

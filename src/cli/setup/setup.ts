@@ -44,7 +44,7 @@ async function carryOut(plan: Plan, { force, dryRun }: SetupOptions): Promise<nu
   const taken = plan.before ? [] : plan.drafts.map(one => one.file).filter(exists)
   if (taken.length > 0 && !force)
     return declined(
-      `${listed(taken)} ${taken.length > 1 ? 'exist' : 'exists'}. --add and --remove change a cluster's nodes; ` +
+      `${listed(taken)} ${taken.length > 1 ? 'exist' : 'exists'}. muster setup add and remove change a cluster's nodes; ` +
         '--force starts over with a new key, and keeps backups',
     )
   const review = await reviewOf(plan.conf)

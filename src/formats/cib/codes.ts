@@ -33,7 +33,7 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
   CB006: {
     title: 'A feature that Muster nodes cannot run safely',
     explanation:
-      'A node refuses such a CIB at its first start and with --replace. If the cluster has stored it already, the node starts, ' +
+      'A node refuses such a CIB at its first start and as a replacement. If the cluster has stored it already, the node starts, ' +
       'reports the feature in its log and status, and neither starts nor promotes the affected resources. ' +
       '`muster check` and `muster policy` accept these features, as Pacemaker does.',
   },

@@ -21,7 +21,9 @@ export interface Placement {
 export function moved(root: Element, placement: Placement): Element {
   const resource = constrained(root, placement)
   if (!placement.promoted && isClone(lineageOf(root, resource)[0]) && activeNodes(root, placement).length > 1)
-    throw new WrongRequest(`${resource} is active on several nodes: move its promoted role (--promoted), or use --ban`)
+    throw new WrongRequest(
+      `${resource} is active on several nodes: move its promoted role (--promoted), or ban it from a node`,
+    )
   if (placement.node === undefined) return banned(root, placement)
   const node = unameOf(nodeIn(root, placement.node))
   // The preference from an earlier move of the group, or of another member, would tie with this one.

@@ -49,7 +49,7 @@ function ofOcf({ element, promotable, scored }: Primitive, toolsOf: ToolsOf): re
   if (tools.length === 0) return []
   const neverPromoted = promotable && !scored && tools.some(tool => /crm_(master|attribute)$/.test(tool))
   const lack = tools.every(tool => tool.startsWith('/'))
-    ? "which is not Muster's on this machine: run muster tools --install on every node"
+    ? "which is not Muster's on this machine: run muster tools install on every node"
     : 'which Muster does not provide'
   return [(neverPromoted ? unsafe : differs)(element, `${agent} calls ${tools.join(', ')}, ${lack}`)]
 }

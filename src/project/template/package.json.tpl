@@ -8,7 +8,7 @@
     "build": "muster gen && tsc",
     "test": "muster test && npm run build && node --test dist/test/*.js",
     "start": "npm run build && node dist/src/node.js",
-    "record": "muster run Lock --simulate --seed 1 --runs 1 --trace traces/lock.jsonl"
+    "record": "muster simulate nodes Lock --seed 1 --runs 1 --trace traces/lock.jsonl"
   },
   "dependencies": {
     "muster-ha": "file:{{tarball}}"

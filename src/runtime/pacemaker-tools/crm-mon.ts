@@ -21,7 +21,7 @@ const options = {
 export const crmMon: Tool = defineTool(options, ({ flags, args }, target) => {
   const format = 'legacy' in flags ? 'legacy' : (flags.format ?? ('once' in flags ? 'text' : undefined))
   if (format === undefined)
-    throw new ToolError(exit.error, 'expected --one-shot; muster resources --watch keeps running')
+    throw new ToolError(exit.error, 'expected --one-shot; muster resource status --watch keeps running')
   if (!['legacy', 'xml', 'text'].includes(format))
     throw new ToolError(exit.unimplemented, 'only --output-as=text and --output-as=xml are supported')
   if (!/^[0-3]?$/.test(flags.fencing ?? '')) throw new ToolError(exit.usage, '--fence-history must be 0 to 3')

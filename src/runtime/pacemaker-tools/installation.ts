@@ -19,7 +19,7 @@ export function originalOf(file: string): string {
 }
 
 /**
- * After `muster tools --install`, `crm_ticket` is a wrapper that cannot write a lease. Returns the socket of the wrapper's node, or
+ * After `muster tools install`, `crm_ticket` is a wrapper that cannot write a lease. Returns the socket of the wrapper's node, or
  * undefined if `command` is no wrapper or would pass calls on to Pacemaker's own program.
  */
 export function nodeBehind(command: string): string | undefined {

@@ -70,4 +70,4 @@ export const fenceVerbs = {
 } satisfies Verbs
 
 /** Follows the refusal of a change in a partition without quorum. */
-export const quorumAdvice = 'If you have made sure that the other nodes are off: muster quorum --expected VOTES'
+export const quorumAdvice = 'If you have made sure that the other nodes are off: muster quorum expected VOTES'

@@ -17,7 +17,7 @@ const fileOf = ({ epoch, ring }: Revision): string => `discarded-cib-${ringName(
 export function conflictText(node: string, revision: Revision): string {
   return (
     `CIB conflict: ${node} had changes that the cluster's CIB lacks. Its version is kept as ${fileOf(revision)} in its state ` +
-    'folder. Merge what you need, and apply that with --replace'
+    'folder. Merge what you need, and apply that with muster cib replace --force'
   )
 }
 

@@ -29,6 +29,6 @@ export function locksOf({ replica: { cluster }, locks }: ControllerState): reado
 export function lockNotes(controller: ControllerState): readonly string[] {
   return locksOf(controller).map(({ resource: { name }, node, until }) => {
     const end = until !== undefined && isTime(until) ? ` until ${printInstant(until)}` : ''
-    return `${name} is locked to ${node} by shutdown-lock${end}. To release it: --cleanup ${shellWord(name)} --node ${shellWord(node)}`
+    return `${name} is locked to ${node} by shutdown-lock${end}. To release it: muster resource cleanup ${shellWord(name)} ${shellWord(node)}`
   })
 }

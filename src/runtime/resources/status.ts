@@ -39,7 +39,7 @@ import { watchdogNotes } from './watchdog/notes.ts'
 
 export type { FailedOperation, ResourceStatus } from './status-resources.ts'
 
-/** This node's view of the nodes and resources, for `muster resources`. */
+/** This node's view of the nodes and resources, for `muster resource status`. */
 export interface ResourcesStatus {
   /** Whether the partition of this node has quorum. */
   readonly quorate: boolean
@@ -179,13 +179,14 @@ export function shownAttributes(
 function restartNotes(cluster: Cluster): readonly string[] {
   const root = configurationOf(cluster)?.document.root
   return (root ? heldByRestart(root) : []).map(
-    id => `${id} is held stopped by a restart. If that restart was interrupted: --enable ${shellWord(id)}`,
+    id =>
+      `${id} is held stopped by a restart. If that restart was interrupted: muster resource enable ${shellWord(id)}`,
   )
 }
 
 function fencingFailure({ name, action }: Request): string {
   if (action === 'on') return `Unfencing of ${name} failed, and is being retried; its log has the reason`
-  return `Fencing of ${name} failed on every member, and is being retried; their logs have the reason. If you have made sure that it is off: --confirm-fenced ${shellWord(name)}`
+  return `Fencing of ${name} failed on every member, and is being retried; their logs have the reason. If you have made sure that it is off: muster fence confirm ${shellWord(name)}`
 }
 
 /** `startingUp` means that the cluster has just started, and is waiting for all its nodes. */

@@ -28,7 +28,7 @@ function frozenDates(cluster: Cluster): readonly string[] {
 function noteOf({ at, message, blocks }: Limitation): string {
   const blocked = blocks.length > 0 ? ` Not started or promoted: ${blocks.join(', ')}.` : ''
   return printable(
-    `UNSUPPORTED in current-cib.xml:${at.line}:${at.column}: ${message}.${blocked} Correct it with muster resources --replace`,
+    `UNSUPPORTED in current-cib.xml:${at.line}:${at.column}: ${message}.${blocked} Correct it with muster cib replace`,
   )
 }
 

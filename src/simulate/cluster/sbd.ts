@@ -1,18 +1,6 @@
 import { isQuorate, isSettled, membersAt } from './daemon-state.ts'
 import type { Steps } from './resource-agent.ts'
-import { connected, faultOn, isRunning, type Machine, type Site, setPower, type World } from './world.ts'
-
-/** The sbd daemon of one machine, and its slot on the shared disk, with the timing of `spec/cluster/models/sbd.mu`. */
-export interface Sbd {
-  /** The daemon reads its slot and holds the watchdog open. */
-  runs: boolean
-  /** What the machine does when its daemon reads the slot. */
-  message: (() => void) | undefined
-  readAt: number
-  fedAt: number
-  /** Since when a majority could have heard that the operator has stopped the daemon. */
-  announcedAt: number | undefined
-}
+import { connected, faultOn, isRunning, type Machine, type Sbd, type Site, setPower, type World } from './world.ts'
 
 const [round, recentRead, watchdogTimeout, msgwait] = [1000, 4000, 5000, 10_000]
 /** The time in which a node notices and announces a change of its sbd. */

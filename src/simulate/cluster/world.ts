@@ -8,7 +8,6 @@ import { type SimClock, simClock } from '../sim-clock.ts'
 import { roughLinks, type SimNet, simNet } from '../sim-net.ts'
 import type { CibFacts } from './cib.ts'
 import { createDisk, type Disk } from './disk.ts'
-import type { Sbd } from './sbd.ts'
 import type { Fault, Kind, Unit } from './schedule.ts'
 import { arbitrator, firstSatellite, namesIn, type Setup, type SiteSetup, type Supply, satelliteName } from './setup.ts'
 
@@ -84,6 +83,18 @@ export interface Machine {
   busyAt: number
   /** When a daemon last continued after SIGSTOP. */
   resumedAt: number
+}
+
+/** The sbd daemon of one machine, and its slot on the shared disk, with the timing of `spec/cluster/models/sbd.mu`. */
+export interface Sbd {
+  /** The daemon reads its slot and holds the watchdog open. */
+  runs: boolean
+  /** What the machine does when its daemon reads the slot. */
+  message: (() => void) | undefined
+  readAt: number
+  fedAt: number
+  /** Since when a majority could have heard that the operator has stopped the daemon. */
+  announcedAt: number | undefined
 }
 
 interface Health {

@@ -95,7 +95,7 @@ export function dryRun(live: Element, proposal: Proposal, now: number, over: () 
     changes: changesOf(present, resources, deeds, subject).filter(one => !kept.includes(one.resource)),
     warnings: [
       ...(hasPendingAction(live)
-        ? ['Actions are in progress, so this may be wrong. Wait with: muster resources --wait']
+        ? ['Actions are in progress, so this may be wrong. Wait with: muster resource status --wait']
         : []),
       ...warningsOf(after).filter(one => !known.includes(one) || scene.finish.kind !== 'Rests'),
       ...interim.map(

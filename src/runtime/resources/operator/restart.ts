@@ -83,7 +83,7 @@ async function release(context: RestartContext, placement: Placement): Promise<{
     if (!('error' in result)) return undefined
     if (result.error.startsWith('there is no resource')) return result
     if (clock.now() >= deadline || isClosed()) {
-      const error = `the restart may leave ${resource} stopped: ${result.error}. Start it with muster resources --enable ${shellWord(resource)}`
+      const error = `the restart may leave ${resource} stopped: ${result.error}. Start it with muster resource enable ${shellWord(resource)}`
       context.log(error)
       return { error }
     }

@@ -1,0 +1,92 @@
+import { Help, type Option } from 'commander'
+import { shellWord } from '../../core/shell.ts'
+import { type Definition, leavesOf, Noun } from './noun.ts'
+import type { Verb } from './verb.ts'
+
+/* Completion scripts, generated from the definitions. They complete commands, actions, options, their choices, and file names. */
+
+const help = new Help()
+const optionsOf = (verb: Verb): readonly Option[] => help.visibleOptions(verb)
+const takesValue = (option: Option): boolean => option.required || option.optional
+const names = (commands: readonly Definition[]): string => commands.map(one => one.name()).join(' ')
+const nounsIn = (commands: readonly Definition[]): Noun[] => commands.filter(one => one instanceof Noun)
+
+/** Each verb with the words that call it. A noun alone stands for its usual action. */
+function callsOf(commands: readonly Definition[]): (readonly [string, Verb])[] {
+  return [
+    ...commands.flatMap(leavesOf),
+    ...nounsIn(commands).flatMap(noun => (noun.usual ? [[noun.name(), noun.usual] as const] : [])),
+  ]
+}
+
+export function bashCompletion(commands: readonly Definition[]): string {
+  const actions = nounsIn(commands).map(noun => `    ${noun.name()}) actions='${names(noun.actions)}' ;;`)
+  const options = callsOf(commands).map(
+    ([words, verb]) =>
+      `    '${words}') words='${optionsOf(verb)
+        .map(one => one.long)
+        .join(' ')}' ;;`,
+  )
+  const choices = callsOf(commands).flatMap(([words, verb]) =>
+    optionsOf(verb).flatMap(({ long, argChoices }) =>
+      argChoices ? `    '${words} ${long}') words='${argChoices.join(' ')}' ;;` : [],
+    ),
+  )
+  return `# Completion of muster for bash, from: muster completion bash
+_muster() {
+  local word=\${COMP_WORDS[COMP_CWORD]} command=\${COMP_WORDS[1]} actions= words=
+  case $command in
+${actions.join('\n')}
+  esac
+  if ((COMP_CWORD > 2)) && [[ " $actions " == *" \${COMP_WORDS[2]} "* ]]; then command+=" \${COMP_WORDS[2]}"; fi
+  if ((COMP_CWORD == 1)); then
+    words='${names(commands)}'
+  elif [[ $word == -* ]]; then
+    case $command in
+${options.join('\n')}
+    esac
+  elif ((COMP_CWORD == 2)); then
+    words=$actions
+  else
+    case "$command \${COMP_WORDS[COMP_CWORD - 1]}" in
+${choices.join('\n')}
+    esac
+  fi
+  mapfile -t COMPREPLY < <(compgen -W "$words" -- "$word")
+}
+complete -o default -F _muster muster
+`
+}
+
+export function zshCompletion(commands: readonly Definition[]): string {
+  const described = (all: readonly Definition[]): string =>
+    all.map(one => shellWord(`${one.name()}:${one.description()}`)).join(' ')
+  const actions = nounsIn(commands).map(noun => `    ${noun.name()}) actions=(${described(noun.actions)}) ;;`)
+  const options = callsOf(commands).map(
+    ([words, verb]) => `    '${words}') _arguments ${optionsOf(verb).map(zshOption).join(' ')} '*:file:_files' ;;`,
+  )
+  return `#compdef muster
+# Completion of muster for zsh, from: muster completion zsh
+_muster() {
+  local command=$words[2]
+  local -a actions commands=(${described(commands)})
+  if ((CURRENT == 2)); then _describe command commands; return; fi
+  case $command in
+${actions.join('\n')}
+  esac
+  if ((CURRENT == 3 && $#actions)) && [[ $PREFIX != -* ]]; then _describe action actions; return; fi
+  if ((\${actions[(I)\${(b)words[3]}:*]})); then command+=" $words[3]"; fi
+  case $command in
+${options.join('\n')}
+  esac
+}
+# zsh either loads this file as the body of the function, or reads it as a script.
+if [[ $zsh_eval_context[-1] == loadautofunc ]]; then _muster "$@"; else compdef _muster muster; fi
+`
+}
+
+function zshOption(option: Option): string {
+  const value = option.argChoices ? `(${option.argChoices.join(' ')})` : '_files'
+  const about = option.description.replace(/[[\]\\]/g, '\\$&')
+  return shellWord(`*${option.long}[${about}]${takesValue(option) ? `:value:${value}` : ''}`)
+}
