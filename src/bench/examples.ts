@@ -1,22 +1,21 @@
-import path from 'node:path'
-import { type Twin, twins } from '../../conformance/suites/spin/examples.ts'
-import { missingForSpin, verifier } from '../../conformance/suites/spin/spin.ts'
-import { timed } from '../../conformance/suites/spin/timed.ts'
-import { packageRoot } from '../specs/load.ts'
-import { median, writeFigures } from './figures.ts'
+import { twins } from '../../conformance/suites/spin/examples.ts'
+import { missingForSpin, type SpinRun, verifier } from '../../conformance/suites/spin/spin.ts'
+import type { Twin } from '../../conformance/suites/spin/twin.ts'
+import { median, rounds, writeFigures } from './figures.ts'
+import { measuredCheck } from './measured-check.ts'
 
-/** Each time is the median of this many runs, in which the tools alternate. */
-const runs = Number(process.env.MUSTER_ROUNDS ?? 3)
+/** A regular expression that selects models by name. A partial table is printed, but not written to the manual. */
+const only = process.env.MUSTER_BENCH
 
-interface Measured {
-  readonly distinct: number
-  readonly cpuSeconds: number
-  readonly bytes: number
+/** Muster's CPU time over that of SPIN with its compilation, and over that of SPIN's search alone. */
+interface Ratios {
+  readonly whole: number
+  readonly search: number
 }
 
 /**
  * Compares `muster check` with `spin -a`, gcc and the verifier on the large published algorithms, from source text to verdict. Throws
- * unless both find the same number of states.
+ * unless both find the same number of states and no violation.
  */
 export function benchExamples(write: (line: string) => void): void {
   const missing = missingForSpin()
@@ -26,46 +25,54 @@ export function benchExamples(write: (line: string) => void): void {
     write(line)
     lines.push(line)
   }
-  print('| model | distinct | Muster, CPU s | SPIN, CPU s | ratio | bytes per state | peak resident | SPIN, bytes |')
+  print(
+    '| model | distinct | Muster, CPU s | SPIN, compilation + search | ratio | ratio to the search alone | bytes per state | SPIN, bytes |',
+  )
   print('|---|---|---|---|---|---|---|---|')
-  const ratios = Object.entries(twins).map(([name, twin]) => {
-    const rounds = [...Array(runs)].map(() => ({ ours: byMuster(name), theirs: bySpin(name, twin) }))
-    const { ours, theirs } = rounds[0] as (typeof rounds)[number]
-    if (ours.distinct !== theirs.distinct)
-      throw new Error(`${name}: Muster finds ${ours.distinct} states, SPIN ${theirs.distinct}`)
-    const muster = median(rounds.map(one => one.ours.cpuSeconds))
-    const spin = median(rounds.map(one => one.theirs.cpuSeconds))
-    const cells = [
-      ours.distinct.toLocaleString('en-US'),
-      ...[muster, spin, muster / spin].map(value => value.toFixed(2)),
-      ...[ours.bytes, ours.residentBytes, theirs.bytes].map(bytes => (bytes / ours.distinct).toFixed(0)),
-    ]
-    print(`| \`${name}\` | ${cells.join(' | ')} |`)
-    return muster / spin
-  })
-  const mean = ratios.reduce((product, ratio) => product * ratio, 1) ** (1 / ratios.length)
+  const all = Object.entries(twins)
+    .filter(([name]) => new RegExp(only ?? '').test(name))
+    .map(([name, twin]) => compare(name, twin, print))
+  const range = (ratios: readonly number[]) => `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`
+  const [whole, search] = [range(all.map(one => one.whole)), range(all.map(one => one.search))]
   print('')
-  print(`Muster's CPU time over SPIN's: geometric mean ${mean.toFixed(2)}, worst ${Math.max(...ratios).toFixed(2)}.`)
-  writeFigures('examples', lines)
+  print(`Muster's CPU time over SPIN's: ${whole} with its compilation, ${search} without.`)
+  if (only === undefined) writeFigures('examples', lines)
 }
 
-/** The checker's own count of bytes leaves out the JavaScript heap, so the process also reports its peak. */
-const reportPeak = `data:text/javascript,process.on('exit', () => console.error('peak', process.resourceUsage().maxRSS))`
-
-function byMuster(name: string): Measured & { readonly residentBytes: number } {
-  const main = path.join(packageRoot(), 'dist', 'src', 'cli', 'main.js')
-  const command = [process.execPath, '--import', reportPeak, main, 'check', name, '--json']
-  const { stdout, stderr, cpuSeconds } = timed(command, packageRoot())
-  const [{ distinct, bytes }] = (JSON.parse(stdout) as { models: [Measured] }).models
-  return { distinct, bytes, cpuSeconds, residentBytes: Number(/^peak (\d+)/m.exec(stderr)?.[1]) * 1024 }
+function compare(name: string, twin: Twin, print: (line: string) => void): Ratios {
+  const runs = [...Array(rounds)].map(() => ({ ours: measuredCheck([name]), theirs: bySpin(twin) }))
+  const { ours, theirs } = runs[0] as (typeof runs)[number]
+  // With a never claim, SPIN counts the states of the product.
+  const { liveness, ...safety } = twin
+  const distinct = (liveness ? bySpin(safety) : theirs).distinct - twin.extraStates
+  if (ours.distinct !== distinct) throw new Error(`${name}: Muster finds ${ours.distinct} states, SPIN ${distinct}`)
+  if (ours.verdict !== 'holds' || theirs.errors > 0)
+    throw new Error(`${name}: Muster's verdict is ${ours.verdict}, and SPIN reports ${theirs.errors} errors`)
+  const muster = median(runs.map(one => one.ours.cpuSeconds))
+  const compile = median(runs.map(one => one.theirs.compileSeconds))
+  const search = median(runs.map(one => one.theirs.cpuSeconds))
+  const ratios = { whole: muster / (compile + search), search: muster / search }
+  const cells = [
+    distinct.toLocaleString('en-US'),
+    muster.toFixed(2),
+    `${compile.toFixed(2)} + ${search.toFixed(2)}`,
+    ...[ratios.whole, ratios.search].map(value => value.toFixed(2)),
+    ...[ours.peakBytes, theirs.bytes].map(bytes => (bytes / distinct).toFixed(0)),
+  ]
+  print(`| \`${name}\` | ${cells.join(' | ')} |`)
+  return ratios
 }
 
-function bySpin(name: string, { promela, extraStates }: Twin): Measured {
-  const pan = verifier(promela)
+function bySpin({ promela, options: spin = [], liveness }: Twin): SpinRun & { readonly compileSeconds: number } {
+  const pan = liveness
+    ? verifier(
+        `${promela}\nltl live { ${liveness.formula} }\n`,
+        ['-DNOREDUCE', `-DNFAIR=${Math.ceil(liveness.processes / 4) + 2}`],
+        { spin, pan: ['-a', '-f', '-w22', '-m2000000'] },
+      )
+    : verifier(promela, undefined, { spin, pan: ['-w22', '-m1000000'] })
   try {
-    const { distinct, errors, cpuSeconds, bytes } = pan.run()
-    if (errors > 0) throw new Error(`${name}: SPIN reports ${errors} errors`)
-    return { distinct: distinct - extraStates, cpuSeconds: pan.compileSeconds + cpuSeconds, bytes }
+    return { ...pan.run(), compileSeconds: pan.compileSeconds }
   } finally {
     pan.remove()
   }

@@ -2,6 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { packageRoot } from '../specs/load.ts'
 
+/** The number of runs of which a benchmark reports the median. The programs that it compares alternate. */
+export const rounds = Number(process.env.MUSTER_ROUNDS ?? 3)
+
 export function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0
 }

@@ -1,15 +1,24 @@
-/** An example of conformance/examples/algorithms in Promela: one `d_step` for each action, so the state graph is the same. */
-export interface Twin {
-  readonly promela: string
-  /** SPIN has one initial state. If the example has several, they are the successors of one extra state. */
-  readonly extraStates: 0 | 1
-}
+import { chandraToueg, raymond, slidingWindow } from './message-passing.ts'
+import { fastMutex, filterLock } from './shared-memory.ts'
+import { others, system, type Twin, upTo } from './twin.ts'
 
-/** The examples with over 100,000 states, by the names of their models. */
+const lock: Twin = { promela: filterLock, extraStates: 0, options: ['-o2', '-o3'] }
+
+/** The larger examples, by the names of their models. */
 export const twins: Readonly<Record<string, Twin>> = {
   SimpleRegular: { promela: simpleRegular(8), extraStates: 0 },
   EWD998: { promela: ewd998(), extraStates: 1 },
+  FilterLock: lock,
+  FastMutex: { promela: fastMutex(4), extraStates: 0 },
   LamportMutex: { promela: lamportMutex(3, 6), extraStates: 0 },
+  SlidingWindow: { promela: slidingWindow, extraStates: 1 },
+  ChandraToueg: { promela: chandraToueg(2), extraStates: 1 },
+  FilterLockLive: { ...lock, liveness: { formula: '[] (P[0]@raise -> <> P[0]@crit)', processes: 4 } },
+  Raymond: {
+    promela: raymond([1, 1, 1, 2, 2, 3, 3, 4]),
+    extraStates: 0,
+    liveness: { formula: '[] ((queue8[0] == 8 || queue8[1] == 8) -> <> using8)', processes: 22 },
+  },
 }
 
 /** A register's readable values follow from its writer's stage, but are stored, as in the example. */
@@ -81,18 +90,4 @@ ${all.flatMap(p => others(all, p).map(q => `chan link${p}${q} = [3] of { byte };
     ]
   })
   return system(variables, actions, `${all.map(p => `inside[${p}]`).join(' + ')} <= 1`)
-}
-
-/** Builds one process that takes any enabled action. A state without one is a valid end state. */
-function system(variables: string, actions: readonly string[], invariant: string): string {
-  const steps = actions.map(action => `  :: d_step { ${action}; assert(${invariant}) }`)
-  return `${variables}\nactive proctype System() {\nend:\n  do\n${steps.join('\n')}\n  od\n}\n`
-}
-
-function upTo(n: number): number[] {
-  return [...Array(n).keys()]
-}
-
-function others(all: readonly number[], one: number): number[] {
-  return all.filter(other => other !== one)
 }

@@ -36,20 +36,31 @@ export function missingForSpin(): string | undefined {
   return undefined
 }
 
+/** The options of `spin -a` and of the verifier. */
+interface Options {
+  readonly spin?: readonly string[]
+  readonly pan?: readonly string[]
+}
+
 /** Compiles a model with `gcc -O2` and these flags. */
-export function verifier(promela: string, flags: readonly string[] = ['-DSAFETY', '-DNOREDUCE']): Verifier {
+export function verifier(
+  promela: string,
+  flags: readonly string[] = ['-DSAFETY', '-DNOREDUCE'],
+  { spin = [], pan = ['-m1000000'] }: Options = {},
+): Verifier {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-spin-'))
   writeFileSync(path.join(folder, 'model.pml'), promela)
-  const generated = timed(['spin', '-a', 'model.pml'], folder)
+  const generated = timed(['spin', ...spin, '-a', 'model.pml'], folder)
   const compiled = timed(['gcc', '-O2', ...flags, '-DMEMLIM=16000', '-w', '-o', 'pan', 'pan.c'], folder)
   return {
     compileSeconds: generated.cpuSeconds + compiled.cpuSeconds,
-    run: () => read(timed(['./pan', '-m1000000'], folder)),
+    run: () => read(timed(['./pan', ...pan], folder)),
     remove: () => rmSync(folder, { recursive: true }),
   }
 }
 
 function read({ stdout: text, cpuSeconds }: Timed): SpinRun {
+  if (text.includes('max search depth too small')) throw new Error('SPIN truncated its search')
   const number = (pattern: RegExp, name: string) => {
     const found = pattern.exec(text)
     if (!found) throw new Error(`SPIN told no ${name}: ${text.slice(0, 400)}`)
