@@ -106,6 +106,8 @@ export interface Machine<C = unknown, S extends MachineState = MachineState, V e
   readonly sends: readonly RecordShape[]
   readonly emits: readonly RecordShape[]
   readonly sites: readonly Site[]
+  /** The `file:line` of the machine's first `oneOf`, if it has one. */
+  readonly choosesAt?: string
   /** Fills in defaults and checks each `require`. A refusal lists the reasons that the spec gives. */
   readonly configure: (self: NodeId, given: Readonly<Record<string, unknown>>) => { config: C } | { refused: string[] }
   /** Returns the state before `start`. After a restart, the durable fields are taken from `kept`. */

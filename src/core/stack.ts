@@ -60,12 +60,25 @@ export function hears(stack: Stack, signal: string): boolean {
   return routesOf(stack).signals.has(signal)
 }
 
-/** Explains why a stack that uses `await` runs only in the model checker: a real network does not hold messages back. */
-export function whyAwaits({ machines }: Stack): string | undefined {
+/** Whether a handler of the stack has an `await`. */
+export function awaits({ machines }: Stack): boolean {
+  return machines.some(one => one.sites.some(site => site.awaits))
+}
+
+/** Whether a step of the stack may have several results. */
+export function chooses({ machines }: Stack): boolean {
+  return machines.some(one => one.choosesAt !== undefined)
+}
+
+/** Explains why a stack runs only in the model checker: a real network does not hold messages back, and a trace records no choices. */
+export function whyCheckerOnly({ machines }: Stack): string | undefined {
   const site = machines.flatMap(one => one.sites).find(one => one.awaits)
+  if (site)
+    return `\`await\` (${site.file}:${site.line}) works only in the model checker: to run the machine, keep the message in its state`
+  const at = machines.find(one => one.choosesAt !== undefined)?.choosesAt
   return (
-    site &&
-    `\`await\` (${site.file}:${site.line}) works only in the model checker: to run the machine, keep the message in its state`
+    at &&
+    `\`oneOf\` (${at}) works only in the model checker: to run the machine, pass the value in a signal or compute it`
   )
 }
 

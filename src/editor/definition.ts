@@ -131,13 +131,13 @@ function contextAt(cursor: Cursor): NameContext {
     case 'cancel':
     case 'fire':
     case 'ignores':
+    case 'fair':
       return { sorts: ['timer'] }
     case 'violated':
     case 'mutant':
       return { sorts: ['property'] }
     case 'named':
     case 'applied':
-    case 'fair':
       return { sorts: [] }
     default:
       if (parent?.kind === 'arg' && above?.kind === 'call' && /^(armed|left)$/.test(above.name.text))

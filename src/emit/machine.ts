@@ -302,6 +302,7 @@ function emitValue(machine: TMachine, file: File, names: MachineNames): Doc {
       (name): Doc => [`${name}: `, shapes(about[name])],
     ),
     sites === 'sites' ? sites : `sites: ${sites}`,
+    ...(about.choosesAt === undefined ? [] : [`choosesAt: ${quoted(about.choosesAt)}`]),
     rules === 'rules' ? rules : `rules: ${rules}`,
     `configure: (self, given) => ${file.use('configure')}(${settings}, self, given)`,
     `initial: (context, kept) => ${file.use('firstState')}(${rules}, context, kept)`,

@@ -161,8 +161,8 @@ function isEmpty(expr: TExpr): boolean {
 }
 
 /** Built-in functions that have another name in src/core, and those that also take their source position. */
-const renamed: Readonly<Record<string, string>> = { keys: 'keysOf', values: 'valuesOf' }
-const needPosition: ReadonlySet<string> = new Set(['min', 'max', 'sum'])
+const renamed: Readonly<Record<string, string>> = { keys: 'keysOf', values: 'valuesOf', oneOf: '$oneOf' }
+const needPosition: ReadonlySet<string> = new Set(['min', 'max', 'sum', 'oneOf'])
 
 export function emitBuiltin(expr: TExpr & { kind: 'builtin' }, body: Body): Code {
   const { file } = body

@@ -126,6 +126,8 @@ export const builtinForms: Readonly<Record<Builtin, Permuted>> = {
   abs: 'equivariant',
   float32: 'equivariant',
   rounded: 'equivariant',
+  // Permuting the set permutes the set of results.
+  oneOf: 'equivariant',
 } as const
 
 export function stateReadBy(expr: TExpr): StateRead {

@@ -202,7 +202,7 @@ modelPart -> "nodes" (word ":"):? %number ("of" Word):? configs:?
       | "no" "deadlock" ("unless" expr):? {% d => documented(d, { kind: 'deadlock', unless: maybe(d[2], 1) }) %}
       | "refines" word ":" Word "{" mapped ("," mapped):* "}"
         {% d => documented(d, { kind: 'refines', name: d[1], model: d[3], mapping: list(d[5], d[6]) }) %}
-      | "fair" ("weak" | "strong") words {% d => documented(d, { kind: 'fair', strength: d[1][0].text, words: d[2] }) %}
+      | "fair" ("weak" | "strong") anyNames {% d => documented(d, { kind: 'fair', strength: d[1][0].text, words: d[2] }) %}
       | "expect" outcome ("," outcome):* {% d => documented(d, { kind: 'expect', outcomes: list(d[1], d[2]) }) %}
       | property {% id %}
 mapped -> expr "as" expr {% d => node(d, { concrete: d[0], abstract: d[2] }) %}
@@ -216,7 +216,7 @@ outcome -> ("holds" | "vacuous" | "incomplete") {% d => node(d, { kind: 'verdict
         {% d => node(d, { kind: 'count', what: d[0][0].text, count: d[1].value }) %}
       | "violated" word ("in" %number "steps"):?
         {% d => node(d, { kind: 'violated', property: d[1], steps: maybe(d[2], 1)?.value }) %}
-world -> "links" ("datagram" | "soup" | "stream") ("," link):*
+world -> "links" ("datagram" | "soup" | "fifo" | "stream") ("," link):*
         {% d => node(d, { kind: 'links', transport: d[1][0].text, options: d[2].map((p: any) => p[1]) }) %}
       | ("partitions" | "kills" | "crashes" | "restarts" | "reboots" | "pauses" | "cuts" | "abandoned" | "faults") budget:?
         {% d => node(d, { kind: 'faults', fault: d[0][0].text, most: d[1]?.n }) %}

@@ -1,7 +1,7 @@
 import moo from 'moo'
 import type { Diagnostic, Span } from '../core/diagnostic.ts'
 import { docAbove, docLine, docOfFile, type Lexed, type LexedComment, lexedComment } from './comments.ts'
-import { characterHint } from './hints/syntax.ts'
+import { characterHint, fairness } from './hints/syntax.ts'
 import { readNumber, readText } from './literals.ts'
 import type { Token, TokenType } from './token.ts'
 
@@ -113,7 +113,11 @@ function classify(type: string, text: string, report: Report): Pick<Token, 'type
           /(?<=.)_+([A-Za-z0-9]?)/g,
           (_, next: string) => next.toUpperCase(),
         )
-        report('MU010', `names must not contain an underscore: ${text}`, `write \`${better}\``)
+        report(
+          'MU010',
+          `names must not contain an underscore: ${text}`,
+          /^[WS]F_/.test(text) ? fairness : `write \`${better}\``,
+        )
       }
       return { type: reserved.has(text) ? 'word' : type, text, value: text }
     }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../core/machine.ts'
 import { SortedSet, type Value } from '../core/value.ts'
-import { routineCalledBy, statementsIn } from './interpret/walk.ts'
-import type { TBlock, TExpr, TMachine, TRoutine, TStmt } from './typed.ts'
+import { reachableStatements } from './interpret/walk.ts'
+import type { TExpr, TMachine } from './typed.ts'
 
 /** The possible receivers of each kind of message. */
 export type PossibleSends = ReadonlyMap<string, ReadonlySet<NodeId> | 'any'>
@@ -20,23 +20,12 @@ export function maySend(
   for (const at of reached)
     for (const handler of machine.handlers) {
       if (handler.input === 'start' || (at !== undefined && !handler.phases.includes(at))) continue
-      for (const stmt of reachableStatements(handler.body, new Set())) {
+      for (const stmt of reachableStatements(handler.body)) {
         if (stmt.kind === 'become') reached.add(stmt.phase)
         if (stmt.kind === 'send') addSend(found, stmt.message, nodesOf(stmt.to, config))
       }
     }
   return found
-}
-
-/** Every statement of a body, and of the routines that it calls. */
-function* reachableStatements(body: TBlock, seen: Set<TRoutine>): Generator<TStmt> {
-  for (const stmt of statementsIn(body)) {
-    yield stmt
-    const routine = routineCalledBy(stmt)
-    if (!routine || seen.has(routine)) continue
-    seen.add(routine)
-    yield* reachableStatements(routine.body, seen)
-  }
 }
 
 function addSend(found: Map<string, Set<NodeId> | 'any'>, message: TExpr, to: ReadonlySet<NodeId> | undefined): void {

@@ -20,7 +20,7 @@ function isTotalStep(expr: TExpr): boolean {
     case 'binary':
       return !partialOps.has(expr.op) || (expr.right.kind === 'literal' && expr.right.value !== 0)
     case 'builtin':
-      return !['min', 'max', 'take', 'drop', 'rounded'].includes(expr.op)
+      return !['min', 'max', 'take', 'drop', 'rounded', 'oneOf'].includes(expr.op)
     case 'record':
     case 'case':
     case 'with':

@@ -55,10 +55,10 @@ export type Config =
     })
 
 export type WorldClause =
-  /** `links datagram, lossy <= 2, duplicating <= 1`. `datagram`: a multiset, any order. `soup`: a set. `stream`: in order. */
+  /** `links datagram, lossy <= 2, duplicating <= 1`. `datagram`: a multiset. `soup`: a set. `fifo`: a queue. `stream`: a connection. */
   | (TreeNode & {
       readonly kind: 'links'
-      readonly transport: 'datagram' | 'soup' | 'stream'
+      readonly transport: 'datagram' | 'soup' | 'fifo' | 'stream'
       readonly options: readonly LinkOption[]
     })
   /**

@@ -159,6 +159,8 @@ export type Builtin =
   | 'abs'
   | 'float32'
   | 'rounded'
+  /** Any item of a set. It is always the whole right side of a statement. */
+  | 'oneOf'
 
 export interface TRange {
   /** One slot; for a map two, key and value. */

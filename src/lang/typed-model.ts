@@ -41,6 +41,8 @@ export interface TModelProperty extends TProperty {
 export interface TFair {
   readonly strength: 'weak' | 'strong'
   readonly what: FairKind
+  /** Restricts the condition to the message, signal or timer with this serialised name. */
+  readonly only?: string
 }
 export type FairKind = (typeof fairKinds)[number]
 export const fairKinds = ['deliver', 'timers', 'operators', 'restarts', 'heal'] as const
@@ -56,7 +58,7 @@ export interface TGroup {
 }
 /** The environment of a model. A budget is `Infinity` if the fault is unbounded, and 0 if it is disabled. */
 export interface TWorld {
-  readonly transport: 'datagram' | 'soup' | 'stream' | 'views' | 'none'
+  readonly transport: 'datagram' | 'soup' | 'fifo' | 'stream' | 'views' | 'none'
   readonly lossy: number
   readonly duplicating: number
   readonly faults: Readonly<Record<Fault, number>>
@@ -95,6 +97,10 @@ export interface TWorld {
     /** Each member of a new ring receives this once, in any order, and possibly after the multicasts of others. */
     readonly turns?: RecordShape
   }
+}
+/** Whether the messages from one node to another arrive in the order of sending. */
+export function keepsOrder(transport: TWorld['transport']): boolean {
+  return transport === 'fifo' || transport === 'stream'
 }
 /** Under `kills`, how many signals an application may give while it has yet to receive those of an earlier step. */
 export const signalsAfterKill = 2

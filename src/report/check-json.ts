@@ -23,6 +23,7 @@ export function checkJson(
       reducerRuns: report.reducerRuns,
       ...(report.reduced !== undefined && { reduction: { notes: notes ?? [], partial: report.reduced } }),
       ...(report.limit !== undefined && { limit: report.limit, grew: report.grew }),
+      ...(report.phase !== undefined && { phase: report.phase }),
       ...(report.neverTrue && { neverTrue: report.neverTrue }),
       ...(report.growing && { growing: report.growing }),
       vacuous: report.vacuous,

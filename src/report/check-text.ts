@@ -24,7 +24,9 @@ export function checkText(report: Report, cpuSeconds: number, ink: Colours = pla
   for (const one of report.vacuous) lines.push(...wrapped(`  never reached: ${one}`, 4))
   for (const one of report.neverTrue ?? []) lines.push(...wrapped(`  note: never true: ${one}`, 4).map(ink.dim))
   if (report.limit !== undefined) {
-    lines.push(`  stopped at the limit of ${report.limit}.${report.grew ? ' What grew most:' : ''}`)
+    lines.push(
+      `  stopped at the limit of ${report.limit}${report.phase ? ` (${report.phase})` : ''}.${report.grew ? ' What grew most:' : ''}`,
+    )
     for (const one of report.growing ?? []) lines.push(`    ${growthText(one)}`)
     for (const one of report.grew ?? []) lines.push(`    ${count(one.size)} ${one.what}`)
     if (report.growing?.length)

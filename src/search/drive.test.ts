@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { stopCondition } from './drive.ts'
+import { memoryGuard, stopCondition } from './drive.ts'
 
 const calm = { asked: () => false, release: () => {} }
 
@@ -24,6 +24,14 @@ describe('a search ends', () => {
     expect(asked()).toBe(false)
     garbage = 0.1
     expect(asked()).toMatch(/^the JavaScript heap/)
+  })
+
+  it('before an allocation would take the process over the memory limit, unless the search is small', () => {
+    const megabyte = 2 ** 20
+    const full = memoryGuard(200 * megabyte, () => 60 * megabyte)
+    expect([139, 140].map(more => full(more * megabyte))).toEqual([false, true])
+    const small = memoryGuard(10 * megabyte, () => 60 * megabyte)
+    expect([31, 32].map(more => small(more * megabyte))).toEqual([false, true])
   })
 
   it('at an interrupt or at the time limit', () => {

@@ -95,3 +95,25 @@ export function stopCondition(
 export function defaultMemoryLimit(): number {
   return freemem() * 0.8
 }
+
+/** A search that has grown by less than this is limited only by its own estimate, so that a small limit still lets it start. */
+const leastGrowth = 32 * 2 ** 20
+/** Milliseconds between two readings of the resident memory. */
+const readingPause = 5
+
+/** Returns `Limits.full` for a limit on the resident memory of the whole process. */
+export function memoryGuard(
+  limit: number,
+  resident: () => number = process.memoryUsage.rss,
+): (more: number) => boolean {
+  const bound = Math.max(limit, resident() + leastGrowth)
+  let due = 0
+  return more => {
+    if (more < 2 ** 20 && Date.now() < due) return false
+    due = Date.now() + readingPause
+    if (resident() + more < bound) return false
+    // Garbage, also that of an earlier search, must not end this one.
+    heap.collect()
+    return resident() + more >= bound
+  }
+}

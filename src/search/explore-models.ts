@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import pc from 'picocolors'
 import type { AnyMachine } from '../core/machine.ts'
+import { isLive } from '../explore/live/liveness.ts'
 import { close } from '../explore/model/close.ts'
 import type { ClosedModel } from '../explore/model/closed.ts'
 import type { Reduction } from '../explore/reduce/engine.ts'
@@ -13,7 +14,7 @@ import type { TModel, TProgram } from '../lang/typed.ts'
 import { type Colours, count, plain } from '../report/check-text.ts'
 import { writeCheckpoint } from './checkpoint-file.ts'
 import { compileLate } from './compile-late.ts'
-import { defaultMemoryLimit, drive, type Interrupt, interruptible, stopCondition } from './drive.ts'
+import { defaultMemoryLimit, drive, type Interrupt, interruptible, memoryGuard, stopCondition } from './drive.ts'
 import { progressLine } from './progress.ts'
 import { teamOf } from './team.ts'
 import type { Watch } from './watch.ts'
@@ -75,7 +76,7 @@ export async function exploreModel(
   const orbits = limits.orbits && !model.deadlock ? await orbitsOf(model, closed) : undefined
   const options = {
     ...defaultSearchOptions,
-    ...(reduce && { reduce }),
+    ...(reduce && { reduce, samplesOrder: true }),
     expand,
     expected,
     byField: limits.checkpoint === undefined,
@@ -92,16 +93,24 @@ export async function exploreModel(
       : exploring(closed, within, wanted, options)
   const showProgress = limits.watch ? reportProgressTo(limits.watch) : progressLine(model.name)
   const checkpointer = checkpointerOf(limits.checkpoint)
-  const report = await drive(search, now => {
+  const found = await drive(search, now => {
     showProgress(now as Progress)
     checkpointer.now((now as Progress).save)
   })
+  const report = limits.symmetry || limits.partialOrder ? { reduced: 0, ...found } : found
   if (report.verdict === 'incomplete' && report.limit !== 'memory') checkpointer.end()
   interrupt.release()
   team?.close()
   const used = process.cpuUsage(before)
   const cpuSeconds = (used.user + used.system) / 1e6
-  return { report, closed, cpuSeconds, unmet: unmetOf(model, report, reduce), refused: [], notes }
+  return {
+    report,
+    closed,
+    cpuSeconds,
+    unmet: unmetOf(model, report, reduce),
+    refused: [],
+    notes: [...notes, ...orderNotes(limits, report)],
+  }
 }
 
 /** Returns the reasons why a model cannot be explored, or cannot be resumed from this checkpoint. */
@@ -147,7 +156,16 @@ function reductionOf(
             .map(one => `${one.file}:${one.span.line} ${one.what}`)
             .join('; ')}${telling.length > 3 ? ` and ${telling.length - 3} more` : ''}`,
     )
+  if (classes.length === 0 && !partialOrder) return { notes }
+  if (classes.length > 0 && closed.properties.some(isLive)) notes.push('symmetry: liveness is checked on all states')
   return { reduce: { classes, ...(idle && { idle }), ...(partialOrder && { order: model }) }, notes }
+}
+
+function orderNotes({ partialOrder }: CheckLimits, { reduced, whyUnreduced }: Report): string[] {
+  if (!partialOrder || reduced) return []
+  return [
+    `partial order: removed no state${whyUnreduced === undefined ? '' : `, and was not applied, since ${whyUnreduced}`}`,
+  ]
 }
 
 /** Lists the unmet expectations. Counts are compared only without a reduction, and lengths only without partial order. */
@@ -170,11 +188,13 @@ export function unmetOf(model: TModel, report: Report, reduce?: Reduction): stri
 
 export function limitsOf(limits: CheckLimits, interrupt: Interrupt): Limits {
   const own = stopCondition(interrupt, limits.maxSeconds)
+  const bytes = limits.maxMemory === undefined ? defaultMemoryLimit() : limits.maxMemory * 2 ** 20
   return {
     states: limits.maxStates ?? noLimits.states,
     ...(limits.maxWork !== undefined && { work: limits.maxWork }),
     depth: limits.maxDepth ?? noLimits.depth,
-    bytes: limits.maxMemory === undefined ? defaultMemoryLimit() : limits.maxMemory * 2 ** 20,
+    bytes,
+    full: memoryGuard(bytes),
     enough: () => limits.watch?.over() || own(),
   }
 }

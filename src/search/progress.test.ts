@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest'
 import { progressLine } from './progress.ts'
 
-function linesIn(seconds: number, isTTY: boolean): string[] {
+function linesIn(seconds: number, isTTY: boolean, more = {}): string[] {
   const lines: string[] = []
   let now = 0
-  const print = progressLine('M', { isTTY, columns: 80, write: text => lines.push(String(text)) > 0 }, () => now)
+  const print = progressLine(
+    'M',
+    { isTTY, columns: 80, write: text => lines.push(String(text)) > 0 },
+    () => now,
+    () => 70 * 2 ** 20,
+  )
   const growing = () => [{ what: 'Beacon.round', measure: 'value', reached: 1200 } as const]
   for (; now <= seconds * 1000; now += 100)
-    print({ depth: 9, distinct: 5000, generated: 9000, frontier: 7, bytes: 0, growing })
+    print({ depth: 9, distinct: 5000, generated: 9000, frontier: 7, bytes: 0, growing, ...more })
   return lines
 }
 
@@ -15,8 +20,13 @@ test('a log gets lines at increasing intervals, which name the growing variables
   const lines = linesIn(200, false)
   expect(lines.map(line => Number.parseInt(line, 10))).toEqual([5, 10, 20, 40, 80, 140, 200])
   expect(lines[0]).toBe(
-    '5 s: M: depth 9, 5,000 distinct, growing: Beacon.round (reached 1,200), 1,800/s, frontier 7, 0 MB\n',
+    '5 s: M: depth 9, 5,000 distinct, growing: Beacon.round (reached 1,200), 1,800/s, frontier 7, 70 MB\n',
   )
+})
+
+test('a later phase is named, with its own progress', () => {
+  const [line] = linesIn(5, false, { phase: { name: 'liveness, building the graph', states: 1200, bytes: 0 } })
+  expect(line).toBe('5 s: M: liveness, building the graph, 1,200 of 5,000 states, 70 MB\n')
 })
 
 test('a terminal gets one line that fits, and none from a short search', () => {

@@ -8,11 +8,12 @@ const log = { first: 5000, longest: 60_000 }
 /** Measuring growth is slow for large states, so the search runs this many times as long before the next measurement. */
 const searchShare = 50
 
-/** Returns a function that prints a search's progress and growing variables to stderr, once it has run for a few seconds. */
+/** Returns a function that prints a search's phase, progress and growing variables, and the memory of the process, after a few seconds. */
 export function progressLine(
   model: string,
   stderr: Pick<NodeJS.WriteStream, 'isTTY' | 'write' | 'columns'> = process.stderr,
   clock: () => number = Date.now,
+  resident: () => number = process.memoryUsage.rss,
 ): (now: Progress) => void {
   const begun = clock()
   let due = stderr.isTTY ? terminal.first : log.first
@@ -22,16 +23,21 @@ export function progressLine(
     const spent = clock() - begun
     if (spent < due) return
     due = spent + (stderr.isTTY ? terminal.pause : Math.min(spent, log.longest))
-    if (spent >= growthDue) {
+    if (spent >= growthDue && !now.phase) {
       grown = now.growing?.() ?? []
       growthDue = spent + searchShare * (clock() - begun - spent)
     }
-    const text = [
-      `${model}: depth ${now.depth}, ${count(now.distinct)} distinct`,
-      ...grown.slice(0, stderr.isTTY ? 1 : 2).map(one => `growing: ${growthText(one)}`),
-      `${count(Math.round((now.generated / spent) * 1000))}/s`,
-      `frontier ${count(now.frontier)}, ${Math.round(now.bytes / 2 ** 20)} MB`,
-    ].join(', ')
+    const { phase } = now
+    const done = phase?.states === undefined ? '' : `${count(phase.states)} of `
+    const doing = phase
+      ? [phase.name, `${done}${count(now.distinct)} states`]
+      : [
+          `depth ${now.depth}, ${count(now.distinct)} distinct`,
+          ...grown.slice(0, stderr.isTTY ? 1 : 2).map(one => `growing: ${growthText(one)}`),
+          `${count(Math.round((now.generated / spent) * 1000))}/s`,
+          `frontier ${count(now.frontier)}`,
+        ]
+    const text = `${model}: ${doing.join(', ')}, ${Math.round(resident() / 2 ** 20)} MB`
     // A line that wraps cannot be overwritten.
     if (stderr.isTTY) stderr.write(`\r\x1b[K${text.slice(0, (stderr.columns || 100) - 1)}`)
     else stderr.write(`${count(Math.round(spent / 1000))} s: ${text}\n`)

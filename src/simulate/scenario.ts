@@ -1,5 +1,5 @@
 import { type AnyMachine, Breach, type Named, type NodeId } from '../core/machine.ts'
-import { type Node, type NodeStep, whyAwaits } from '../core/stack.ts'
+import { type Node, type NodeStep, whyCheckerOnly } from '../core/stack.ts'
 import { key, rec, type Value } from '../core/value.ts'
 import { type Environment, evaluate } from '../lang/interpret/evaluate.ts'
 import type { TAct, TExpr, TModel, TProgram, TScenario } from '../lang/typed.ts'
@@ -49,7 +49,7 @@ export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
   const { nodes } = configured
   const unplayable = model.world.initially
     ? '`initially` works only in the model checker: a scenario gives signals with `run`'
-    : nodes.map(one => whyAwaits(one.stack)).find(why => why !== undefined)
+    : nodes.map(one => whyCheckerOnly(one.stack)).find(why => why !== undefined)
   if (unplayable) return failed(undefined, unplayable, [], 0)
   const monitors = watchers(model.monitors, link.machineOf)
   const { world } = model

@@ -22,7 +22,8 @@ type Machines = (name: string) => AnyMachine
 
 /**
  * Checks a model with Muster and with TLC. It compares the verdict and the length of the shortest counterexample; the number of distinct
- * states and the depth of the full state graph; and whether each `sometimes` property is reachable. The model is left out if TLA+ cannot
+ * states and the depth of the full state graph; whether each `sometimes` property is reachable; and the verdict of each
+ * liveness property. The model is left out if TLA+ cannot
  * express it, if it has more than `most` states, or if TLC times out.
  */
 export async function compareModel(
@@ -51,18 +52,39 @@ export async function compareModel(
   const late = asked
     .filter(one => one.run.late)
     .map(one => `sometimes ${one.name}: TLC did not end within ${timeoutSeconds} s`)
+  const live = ours.findings.length === 0 ? await liveness(model, program, machineOf, module) : []
   return {
     model: model.name,
     distinct: whole.distinct,
     theirs: counted.distinct,
-    looks: 1 + (complete ? 2 : 0) + seen.length,
-    unchecked: [...module.leftOut, ...late],
+    looks: 1 + (complete ? 2 : 0) + seen.length + live.filter(one => !one.late).length,
+    unchecked: [...module.leftOut, ...late, ...live.flatMap(one => one.late ?? [])],
     lines: [
       ...verdicts(ours, theirs, module),
       ...(complete ? counts(whole, counted) : []),
       ...seen.flatMap(one => sometimes(one.name, one.run, whole)),
+      ...live.flatMap(one => one.difference ?? []),
     ],
   }
+}
+
+/** Checks each exported liveness property alone with both tools. */
+async function liveness(
+  model: TModel,
+  program: TProgram,
+  machineOf: Machines,
+  module: TlaModule,
+): Promise<{ readonly late?: string; readonly difference?: string }[]> {
+  const results = []
+  for (const [name, formula] of module.live) {
+    const alone = { ...model, properties: model.properties.filter(one => one.name === name) }
+    const ours = (await exploreModel(alone, program, machineOf, {}, [])).report.findings.length > 0
+    const { late, lasso = false, error } = tlc(module.name, module.text, tlcConfig(module, [formula]))
+    if (late) results.push({ late: `${name}: TLC did not end within ${timeoutSeconds} s` })
+    else if (error !== undefined) results.push({ difference: `${name}: TLC: ${error}` })
+    else results.push(lasso === ours ? {} : { difference: `${name}: violated for ${ours ? 'Muster' : 'TLC'} alone` })
+  }
+  return results
 }
 
 function only(model: TModel, temporal: readonly string[]): TModel {

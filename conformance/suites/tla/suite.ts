@@ -1,14 +1,24 @@
+import path from 'node:path'
 import type { TProgram } from '../../../src/lang/typed.ts'
-import { linkMachines, loadSpecs, machinesOf, modelsOf } from '../../../src/specs/load.ts'
+import {
+  examplesFolder,
+  linkMachines,
+  loadSpecs,
+  machinesOf,
+  modelsOf,
+  packageRoot,
+  readSources,
+} from '../../../src/specs/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { compareModel } from './compare.ts'
 import { checkSteps, translatable } from './steps.ts'
 import { missingForTlc } from './tlc.ts'
 import { variants } from './variants.ts'
+import { smallWorlds } from './worlds.ts'
 
 /** TLC needs minutes for more states than this, so larger models are compared through smaller variants. */
 const most = Number(process.env.MUSTER_TLC_STATES ?? 80_000)
-/** A regular expression that selects models by name. The steps of all machines are checked regardless. */
+/** A regular expression that selects models and machines by name. */
 const only = new RegExp(process.env.MUSTER_TLC_MODELS ?? '')
 /** The seed and number of the random walks of each machine. */
 const walks = { seed: 7, count: 150 }
@@ -25,7 +35,10 @@ export async function tla(): Promise<SuiteResult> {
   const missing = missingForTlc()
   if (missing) return skipped(suite, missing)
   const torture = { module: 'torture', file: 'src/emit/testing/torture.ts', text: translatable }
-  const { program, diagnostics } = await loadSpecs(undefined, [variants, torture])
+  const examples = readSources(path.join(packageRoot(), examplesFolder), examplesFolder, 'examples/').filter(
+    one => one.module === 'examples/alternating-bit',
+  )
+  const { program, diagnostics } = await loadSpecs(undefined, [variants, smallWorlds, torture, ...examples])
   if (!program) {
     const lines = diagnostics.filter(one => one.severity === 'error').map(one => one.message)
     return { suite, matched: 0, played: 1, looks: 0, failures: [{ name: suite, lines }], leftOut: [] }
@@ -68,7 +81,7 @@ async function compareModels(program: TProgram, failures: Failure[], leftOut: Le
 
 function compareMachines(program: TProgram, failures: Failure[], leftOut: LeftOut[]): Played {
   let [played, looks] = [0, 0]
-  for (const [name, machine] of machinesOf(program)) {
+  for (const [name, machine] of [...machinesOf(program)].filter(([name]) => only.test(name))) {
     const { kept, error, refused } = checkSteps(machine, program, walks.seed, walks.count)
     if (refused !== undefined) {
       leftOut.push({ name: `steps of ${name}`, reason: `not in TLA+: ${refused}` })

@@ -11,6 +11,8 @@ export interface TlcRun {
   readonly depth: number | undefined
   /** The invariant that is violated, and how many steps lead there. */
   readonly violated?: { readonly invariant: string; readonly steps: number }
+  /** A temporal property is violated. */
+  readonly lasso?: true
   /** TLC's message for any other failure: an error in the module, or a runtime error in the spec. */
   readonly error?: string
   /** TLC was stopped at the time limit. */
@@ -64,6 +66,7 @@ export function read(text: string): TlcRun {
     const states = [...text.matchAll(/^State (\d+):/gm)].map(found => Number(found[1]))
     return { ...run, violated: { invariant, steps: Math.max(1, ...states) - 1 } }
   }
+  if (/Error: Temporal propert.* violated/.test(text)) return { ...run, lasso: true }
   const error = /Error: ([\s\S]{0,600})/.exec(text)?.[1] ?? (run.depth === undefined ? text.slice(-600) : undefined)
   return error === undefined ? run : { ...run, error }
 }

@@ -17,7 +17,7 @@ export const check: Verb = new Verb(
   .option('--faults <k>', 'maximum number of faults (default: 2 for a corosync.conf, 1 for a CIB)', wholeNumber)
   .option('--max-states <n>', 'stop after this many distinct states', wholeNumber)
   .option('--max-depth <n>', 'stop at this depth', wholeNumber)
-  .option('--max-memory <mb>', 'stop when the search uses this many MB', wholeNumber)
+  .option('--max-memory <mb>', 'stop when the process uses this many MB', wholeNumber)
   .option('--max-seconds <s>', 'stop after this many seconds', wholeNumber)
   .option(
     '--workers <n>',

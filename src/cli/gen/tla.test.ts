@@ -18,7 +18,10 @@ function undefinedNames(text: string): string[] {
   // Record fields may have such names too.
   const called = [...bare.matchAll(/(?<![.\w])([A-Z][A-Za-z]*_[A-Za-z]\w*)\b(?!\s*\|->)/g)].map(one => one[1] as string)
   return [...new Set(called)].filter(
-    name => !defined.has(name) && !new RegExp(`${name}\\([^)]*\\)\\s*==|${name}\\s*==`).test(bare),
+    name =>
+      !defined.has(name) &&
+      !/^[WS]F_vars$/.test(name) &&
+      !new RegExp(`${name}\\([^)]*\\)\\s*==|${name}\\s*==`).test(bare),
   )
 }
 
@@ -46,17 +49,17 @@ describe('a model in TLA+', () => {
       module: 'test',
       file: 'test.mu',
       text: `${ballot}
-      model Paused {
+      model Budgeted {
         nodes 2 of Voting { peers: nodes }
-        world { links datagram pauses <= 1 }
+        world { links datagram crashes <= 1 faults <= 1 }
       }`,
     }
     const { program: other } = check([file])
     if (!other) throw new Error('the text has errors')
     const machines = machinesOf(other)
-    const made = tlaOf(modelsOf(other).get('Paused') as never, other, name =>
+    const made = tlaOf(modelsOf(other).get('Budgeted') as never, other, name =>
       interpretMachine(machines.get(name) as never, other),
     )
-    expect('refused' in made && made.refused.join()).toContain('pauses')
+    expect('refused' in made && made.refused.join()).toContain('faults')
   })
 })

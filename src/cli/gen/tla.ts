@@ -30,7 +30,7 @@ export async function run(name: string, folder: string, spec?: string): Promise<
   mkdirSync(folder, { recursive: true })
   for (const [ending, text] of [
     ['tla', made.text],
-    ['cfg', tlcConfig(made, [...made.always.values()])],
+    ['cfg', tlcConfig(made, [...made.always.values(), ...made.live.values()])],
   ] as const) {
     const file = path.join(folder, `${name}.${ending}`)
     writeFileSync(file, text)

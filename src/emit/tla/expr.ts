@@ -22,6 +22,7 @@ import {
 } from './code.ts'
 import { comprehension, itemsOf, quantified } from './collections.ts'
 import { constantName, functionCall } from './functions.ts'
+import { inFlight } from './in-flight.ts'
 import { Unsupported } from './module.ts'
 import { binary, builtin } from './operators.ts'
 import { match } from './patterns.ts'
@@ -136,6 +137,8 @@ function view(of: TExpr, scope: Scope): Code {
       return sub(of.id)
     case 'viewUp':
       return apply('Up', sub(of.base))
+    case 'viewPaused':
+      return apply('Paused', sub(of.base))
     case 'viewCall': {
       const base = sub(of.base)
       const step = apply('Work', base, configOf(base, of.machine), dot(at(atom('node'), base), of.machine))
@@ -148,7 +151,7 @@ function view(of: TExpr, scope: Scope): Code {
     case 'group':
       return of.type.kind === 'set' ? groupOf(of.group) : itemsOf(of, scope)
     case 'inFlight':
-      throw new Unsupported('messages in flight in a property (`inFlight`)')
+      return inFlight(of.shape, scope.module)
     case 'healed':
       return atom('Healed')
     case 'connected': {

@@ -10,18 +10,19 @@
  *   assigns the result to the variables. `Around(n, nodes)` selects the nodes in the partition of `n`.
  */
 
-import { type Action, action, type Features, type ModelInstance, spendBudget } from './instance.ts'
-import { steppedVariables } from './links.ts'
+import { type Action, action, actionOf, type Features, type ModelInstance, spendBudget } from './instance.ts'
+import { noSignals, steppedVariables } from './links.ts'
 
 const crashSignal = 'Said(n, <<[kind |-> "crash"]>>)'
 
-/** The actions for crashes between steps, restarts and reboots, where the model allows these faults. */
+/** The actions for crashes between steps, restarts, reboots and pauses, where the model allows these faults. */
 export function nodeFaults({ model }: ModelInstance, features: Features): Action[] {
   const { crashes, restarts, reboots } = model.world.faults
   return [
     ...(crashes > 0 ? [crash(features)] : []),
     ...(restarts > 0 && features.downs ? [restart(features)] : []),
     ...(reboots > 0 ? [reboot(features)] : []),
+    ...(features.pauses ? pauses(features) : []),
   ]
 }
 
@@ -35,18 +36,19 @@ function crash(features: Features): Action {
     features.kills ? 'A node is killed between two steps.' : 'A node crashes; messages in flight to it are lost.',
     'Crash',
     '\\E n \\in Nodes :',
-    ['Up(n)', ...spent.lines, ...stops],
-    ['up', ...spent.primed, ...steppedVariables(features)],
+    ['Up(n)', ...spent.lines, ...stops, ...endsPause(features)],
+    ['up', 'paused', ...spent.primed, ...steppedVariables(features)],
     features,
   )
 }
 
 function restart(features: Features): Action {
   const spent = spendBudget('restarts', features)
-  return action(
+  return actionOf(
     'A node restarts with its persistent state.',
     'Restart',
-    '\\E n \\in Nodes :',
+    eachNode,
+    '',
     [
       ...['~Up(n)', ...spent.lines, "up' = [up EXCEPT ![n] = TRUE]"],
       started('node[n]', '(Alive \\cup {n})', '<<>>', features),
@@ -62,10 +64,40 @@ function reboot(features: Features): Action {
     'A node crashes and restarts at once; messages in flight to it survive.',
     'Reboot',
     '\\E n \\in Nodes :',
-    ['Up(n)', ...spent.lines, started('Kept(n, node[n])', 'Alive', crashSignal, features)],
-    [...spent.primed, ...steppedVariables(features)],
+    ['Up(n)', ...spent.lines, ...endsPause(features), started('Kept(n, node[n])', 'Alive', crashSignal, features)],
+    ['paused', ...spent.primed, ...steppedVariables(features)],
     features,
   )
+}
+
+const eachNode = { params: 'n', over: '\\E n \\in Nodes :' }
+
+function endsPause({ pauses }: Features): string[] {
+  return pauses ? ["paused' = paused \\ {n}"] : []
+}
+
+function pauses(features: Features): Action[] {
+  const spent = spendBudget('pauses', features)
+  const quiet = noSignals(features)
+  return [
+    action(
+      'A node is suspended: its messages wait, and its timers do not fire.',
+      'Pause',
+      '\\E n \\in Alive \\ paused :',
+      [...spent.lines, "paused' = paused \\cup {n}", ...quiet],
+      ['paused', 'failed', ...spent.primed],
+      features,
+    ),
+    actionOf(
+      'A suspended node continues.',
+      'Resume',
+      eachNode,
+      '',
+      ['n \\in paused', ...endsPause(features), ...quiet],
+      ['paused', 'failed'],
+      features,
+    ),
+  ]
 }
 
 /** Installs a new view in the partition of node `n`, which has just started or crashed. */

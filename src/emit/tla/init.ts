@@ -1,6 +1,7 @@
 import type { MachineState } from '../../core/machine.ts'
 import type { RecordShape } from '../../core/shape.ts'
 import type { TMachine } from '../../lang/typed.ts'
+import { chosenInit } from './initially.ts'
 import type { Beginning, Features, ModelInstance } from './instance.ts'
 import type { Module } from './module.ts'
 import { monitorConfig } from './monitors.ts'
@@ -50,13 +51,14 @@ HandedOver(letters) ==
                  <<[to |-> {last.to}, message |-> last.message]>>)
 `
 
-/** The conjuncts of `Init` for the variables `up`, `parts`, `cuts` and `left`. */
+/** The conjuncts of `Init` for the variables `up`, `parts`, `cuts`, `paused` and `left`. */
 function worldLines(features: Features, down: boolean): string[] {
   const budgets = [...features.budgets].map(([name, most]) => `${name} |-> ${most}`).join(', ')
   return [
     ...(features.downs ? [`up = [n \\in Nodes |-> ${down ? 'FALSE' : 'TRUE'}]`] : []),
     ...(features.parts ? ['parts = {Nodes}'] : []),
     ...(features.cuts ? ['cuts = {}'] : []),
+    ...(features.pauses ? ['paused = {}'] : []),
     ...(features.budgets.size > 0 ? [`left = [${budgets}]`] : []),
   ]
 }
@@ -77,6 +79,12 @@ export function init(instance: ModelInstance, features: Features, module: Module
   const q = whole
     ? 'Installed([node |-> [n \\in Nodes |-> started[n].state], queue |-> <<>>, heard |-> <<>>], Nodes)'
     : ''
+  if (instance.initially)
+    return [
+      ...(features.links ? [postedAll] : []),
+      ...(features.monitors ? [saidAll] : []),
+      chosenInit(instance, features, module, { started, ids, monitors, lines }),
+    ].join('\n')
   const states = down ? ['node = Firsts'] : whole ? ['node = q.node'] : ['node = [n \\in Nodes |-> started[n].state]']
   const mail = features.links ? [`inbox = PostedAll(started, ${ids})`] : []
   const signals = down ? '<<>>' : `SaidAll(started, ${ids})${whole ? ' \\o q.heard' : ''}`

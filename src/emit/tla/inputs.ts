@@ -1,4 +1,13 @@
-import { type Action, action, type Features, type ModelInstance, spendBudget } from './instance.ts'
+import {
+  type Action,
+  action,
+  actionOf,
+  type Features,
+  type ModelInstance,
+  running,
+  spendBudget,
+  withResult,
+} from './instance.ts'
 import { killActions } from './kills.ts'
 import { steppedVariables } from './links.ts'
 
@@ -14,15 +23,19 @@ export function inputActions(
   const found: (string | Action)[] = []
   const timers = instance.nodes.some(node => node.stack.machines.some(one => one.timers.length > 0))
   if (timers) {
-    const bounds =
-      '\\E n \\in Alive : \\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed : LET r == Firing(n, machine, timer) IN'
+    const each = {
+      params: 'n, machine, timer',
+      over: '\\E n \\in Nodes : \\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed :',
+    }
+    const bounds = `n \\in ${running(features)} /\\ ${withResult('Firing(n, machine, timer)', features)}`
     const early = world.timersEarly !== Number.POSITIVE_INFINITY && features.links !== undefined
     const spent = spendBudget('early', features)
     const when = early ? ['~Busy'] : []
     found.push(
-      action(
+      actionOf(
         early ? 'A timer fires when nothing can be delivered.' : 'A timer fires.',
         'Fire',
+        each,
         bounds,
         [...when, '~r.idle', stepped],
         all,
@@ -31,9 +44,10 @@ export function inputActions(
     )
     if (early && spent.lines.length > 0)
       found.push(
-        action(
+        actionOf(
           'A timer fires early.',
           'FireEarly',
+          each,
           bounds,
           ['Busy', '~r.idle', ...spent.lines, stepped],
           [...all, ...spent.primed],
@@ -44,12 +58,14 @@ export function inputActions(
   for (const [i, clause] of world.operators.entries()) {
     const spent = spendBudget(`operator${i + 1}`, features)
     const name = `Operator${i + 1}`
-    const bounds = `\\E choice \\in ${operators[i]} : \\E n \\in choice.at \\cap Alive : LET r == Asking(n, choice.signal) IN`
+    const each = { params: 'n, choice', over: `\\E choice \\in ${operators[i]} : \\E n \\in choice.at :` }
+    const bounds = `n \\in ${running(features)} /\\ ${withResult('Asking(n, choice.signal)', features)}`
     if (clause.most > 0)
       found.push(
-        action(
+        actionOf(
           `The operator's ${clause.signal.name}.`,
           name,
+          each,
           bounds,
           [...spent.lines, '~r.idle', stepped],
           [...all, ...spent.primed],
@@ -76,19 +92,20 @@ function crashWithinStep(
   const spent = spendBudget('crashes', features)
   const early = world.timersEarly !== Number.POSITIVE_INFINITY && features.links !== undefined
   const mayBeEarly = features.budgets.has('early') ? '(~Busy \\/ left.early > 0)' : '~Busy'
+  const torn = (step: string) => `${withResult(step, features)} Torn(n, r)`
   const disjuncts = [
     ...(features.links
-      ? ['\\/ \\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n) /\\ Torn(n, Receiving(n, letter))']
+      ? [`\\/ \\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n) /\\ ${torn('Receiving(n, letter)')}`]
       : []),
     ...(timers
       ? [
-          `\\/ ${early ? `${mayBeEarly} /\\ ` : ''}\\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed : Torn(n, Firing(n, machine, timer))`,
+          `\\/ ${early ? `${mayBeEarly} /\\ ` : ''}\\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed : ${torn('Firing(n, machine, timer)')}`,
         ]
       : []),
     ...world.operators.flatMap((one, i) => {
       if (one.most === 0) return []
       const left = features.budgets.has(`operator${i + 1}`) ? `left.operator${i + 1} > 0 /\\ ` : ''
-      return [`\\/ ${left}\\E choice \\in ${operators[i]} : n \\in choice.at /\\ Torn(n, Asking(n, choice.signal))`]
+      return [`\\/ ${left}\\E choice \\in ${operators[i]} : n \\in choice.at /\\ ${torn('Asking(n, choice.signal)')}`]
     }),
   ]
   const primed = ['up', ...steppedVariables(features)]
@@ -98,7 +115,7 @@ Torn(n, r) == Kept(n, r.state) # Kept(n, node[n]) /\\ Down(n, r.state)`,
     action(
       'A node crashes in the middle of a step: its stored state survives, its unsent messages are lost.',
       'CrashWithin',
-      '\\E n \\in Alive :',
+      `\\E n \\in ${running(features)} :`,
       [...spent.lines, disjuncts.join('\n       ')],
       [...primed, ...spent.primed],
       features,

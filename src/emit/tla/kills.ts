@@ -8,8 +8,8 @@
  */
 
 import { signalsAfterKill } from '../../lang/typed.ts'
-import { type Action, action, type Features, type ModelInstance } from './instance.ts'
-import { noSignals, steppedVariables } from './links.ts'
+import { type Action, action, actionOf, type Features, type ModelInstance, running, withResult } from './instance.ts'
+import { letters, noSignals, steppedVariables } from './links.ts'
 
 /**
  * Returns the actions that `kills` adds to those of `crashes`. Each `operator` line of a model declares a signal that the application
@@ -47,7 +47,7 @@ function byOperator(
 
 function ending(instance: ModelInstance, features: Features, operators: readonly string[], count: number): string {
   const step = 'Stepping(n, state, Waiting(TakesSignal(n, choice.signal.kind), Signal(choice.signal)))'
-  const more = (rest: string) => `LET r == ${step} IN ~r.idle /\\ Ending${count - 1}(n, r.state, ${rest})`
+  const more = (rest: string) => `${withResult(step, features)} ~r.idle /\\ Ending${count - 1}(n, r.state, ${rest})`
   return [
     `\\* A killed process ends in this state, or after up to ${count} more signals from its application.`,
     `Ending${count}(n, state, rest) ==`,
@@ -77,9 +77,12 @@ function killWithin(
 ): Action {
   const { duplicating, timersEarly, faults } = instance.model.world
   const left = features.budgets.size > 0 ? 'left' : '<<>>'
-  const up = features.links ? "Up(n) /\\ inbox' = inbox" : 'Up(n)'
+  const runs = `n \\in ${running(features)}`
+  const keepsMail = features.links ? " /\\ inbox' = inbox" : ''
+  const up = `${runs}${keepsMail}`
+  const kill = (step: string, rest: string) => `${withResult(step, features)} Killed(n, r, ${rest})`
   const charged = (budgetName: string, step: string) =>
-    `Allows(${left}, "${budgetName}") /\\ Killed(n, ${step}, Charged(${left}, "${budgetName}"))`
+    `Allows(${left}, "${budgetName}") /\\ ${kill(step, `Charged(${left}, "${budgetName}")`)}`
   const letter = '\\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n)'
   const taken = "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]"
   const timer = '\\E machine \\in DOMAIN node[n] : \\E timer \\in node[n][machine].armed :'
@@ -88,14 +91,15 @@ function killWithin(
   const disjuncts = [
     features.links &&
       duplicating !== Number.POSITIVE_INFINITY &&
-      `\\/ Up(n) /\\ ${letter} /\\ ${taken} /\\ Killed(n, Receiving(n, letter), ${left})`,
+      `\\/ ${runs} /\\ ${letter} /\\ ${taken} /\\ ${kill('Receiving(n, letter)', left)}`,
     features.links &&
       duplicating > 0 &&
       `\\/ ${up} /\\ ${letter} /\\ ${charged('duplicating', 'Receiving(n, letter)')}`,
-    timers && `\\/ ${up} /\\ ${early ? '~Busy /\\ ' : ''}${timer} Killed(n, ${firing}, ${left})`,
+    timers && `\\/ ${up} /\\ ${early ? '~Busy /\\ ' : ''}${timer} ${kill(firing, left)}`,
     timers && early && timersEarly > 0 && `\\/ ${up} /\\ Busy /\\ ${timer} ${charged('early', firing)}`,
-    ...byOperator(instance, operators, left, rest => `${up} /\\ Killed(n, Asking(n, choice.signal), ${rest})`),
-    faults.restarts > 0 && `\\/ ~${up} /\\ ${charged('restarts', 'Starting(n, node[n])')}`,
+    ...byOperator(instance, operators, left, rest => `${up} /\\ ${kill('Asking(n, choice.signal)', rest)}`),
+    faults.restarts > 0 &&
+      `\\/ ~Up(n)${keepsMail} /\\ ${charged('restarts', features.chooses ? '{Starting(n, node[n])}' : 'Starting(n, node[n])')}`,
   ].filter(disjunct => typeof disjunct === 'string')
   return action(
     'A node is killed in the middle of a step.',
@@ -107,14 +111,23 @@ function killWithin(
   )
 }
 
+/** Under `kills`, a queue may lose a message at any position. */
 function drop(features: Features): Action[] {
   if (!features.links) return []
+  const isQueue = features.links === 'fifo'
+  const queue = 'inbox[n][letter.from]'
+  const everyLetter =
+    '\\E n \\in Nodes : \\E letter \\in UNION {{[from |-> s_, message |-> inbox[n][s_][i_]] : i_ \\in DOMAIN inbox[n][s_]} : s_ \\in Nodes} :'
+  const removes = isQueue
+    ? `\\E i_ \\in DOMAIN ${queue} : ${queue}[i_] = letter.message /\\ inbox' = [inbox EXCEPT ![n][letter.from] = SubSeq(@, 1, i_ - 1) \\o SubSeq(@, i_ + 1, Len(@))]`
+    : "letter \\in Choices(inbox[n]) /\\ inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]"
   return [
-    action(
+    actionOf(
       'A message is lost because its sender or its receiver is down.',
-      'Drop',
-      '\\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) :',
-      ['~Up(n) \\/ ~Up(letter.from)', "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]", ...noSignals(features)],
+      'Miss',
+      isQueue ? { ...letters, over: everyLetter } : letters,
+      '',
+      ['~Up(n) \\/ ~Up(letter.from)', removes, ...noSignals(features)],
       ['inbox', 'failed'],
       features,
     ),

@@ -1,14 +1,20 @@
 import type { TWorld } from '../../lang/typed.ts'
-import { type Action, action, type Features, spendBudget } from './instance.ts'
+import { type Action, action, actionOf, type Features, running, spendBudget, withResult } from './instance.ts'
 
 /** The operators and actions of point-to-point links. `inbox[n]` holds the messages in flight to node `n`. */
 export function linkOperators(world: TWorld, features: Features): (string | Action)[] {
   const { links } = features
   if (!links) return []
-  const busyOperator = world.timersEarly === Number.POSITIVE_INFINITY ? [] : [busy]
+  const busyOperator = world.timersEarly === Number.POSITIVE_INFINITY ? [] : [busy(features)]
   const unlimitedDuplication = world.duplicating === Number.POSITIVE_INFINITY
   const actions = [...deliveries(features, unlimitedDuplication), ...losses(features, world.lossy)]
-  return [inboxOperators[links], sendOperators, ...busyOperator, stepped(features), ...actions]
+  return [
+    inboxOperators[links === 'fifo' ? 'stream' : links],
+    sendOperators,
+    ...busyOperator,
+    stepped(features),
+    ...actions,
+  ]
 }
 
 const inboxOperators = {
@@ -49,8 +55,13 @@ Receiving(n, letter) ==
   IN IF takers = <<>> THEN Assert(FALSE, <<"no machine of the stack handles this input", letter>>)
      ELSE Stepping(n, node[n], Waiting(takers, input))`
 
-const busy = `\\* Something could be delivered right now.
-Busy == \\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n)`
+function busy({ pauses }: Features): string {
+  return `\\* Something could be delivered right now.
+Busy == \\E n \\in Nodes${pauses ? ' \\ paused' : ''} : \\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n)`
+}
+
+/** Each message that a node can receive next. */
+export const letters = { params: 'n, letter', over: '\\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) :' }
 
 /** Defines `Stepped`, which applies the result of a node's step to the variables. */
 function stepped(features: Features): string {
@@ -69,27 +80,29 @@ export function steppedVariables(features: Features): string[] {
 }
 
 function deliveries(features: Features, unlimitedDuplication: boolean): Action[] {
-  const bounds = '\\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) : LET r == Receiving(n, letter) IN'
-  const arrives = `${features.kills ? 'Up(n) /\\ ' : ''}Reaches(letter.from, n)`
+  const isRunning = features.kills || features.pauses ? `n \\in ${running(features)} /\\ ` : ''
+  const bounds = `${isRunning}Reaches(letter.from, n) /\\ ${withResult('Receiving(n, letter)', features)}`
   const primed = steppedVariables(features)
   const keep = spendBudget('duplicating', features)
   const rest = unlimitedDuplication ? 'inbox' : '[inbox EXCEPT ![n] = TakeOut(@, letter)]'
   return [
-    action(
+    actionOf(
       unlimitedDuplication ? 'A message is delivered and stays in flight.' : 'A message arrives.',
       'Deliver',
+      letters,
       bounds,
-      [arrives, ...(unlimitedDuplication ? ['~r.idle'] : []), `Stepped(n, r, ${rest})`],
+      [...(unlimitedDuplication ? ['~r.idle'] : []), `Stepped(n, r, ${rest})`],
       primed,
       features,
     ),
     ...(keep.lines.length > 0
       ? [
-          action(
+          actionOf(
             'A message is delivered and duplicated.',
             'DeliverAndKeep',
+            letters,
             bounds,
-            [arrives, '~r.idle', ...keep.lines, 'Stepped(n, r, inbox)'],
+            ['~r.idle', ...keep.lines, 'Stepped(n, r, inbox)'],
             [...primed, ...keep.primed],
             features,
           ),

@@ -5,6 +5,7 @@ import type { TMachine, TProgram, TRoutine } from '../../lang/typed.ts'
 import { type Doc, group, indent, line, print } from '../layout.ts'
 import { Names } from '../names.ts'
 import type { Code } from './code.ts'
+import type { Features } from './instance.ts'
 import { prelude } from './prelude.ts'
 
 /** Thrown for a construct that has no translation. The entry points catch it and return it as `refused`. */
@@ -16,6 +17,8 @@ export class Module {
   readonly names = new Names(reserved)
   /** Whether the module calls an `extern fn`, which has no body in TLA+. */
   callsExtern = false
+  /** The form of `inbox`, for properties that read it. */
+  links: Features['links']
   readonly #texts: string[] = []
   readonly #used = new Set<string>()
   readonly #known = new Map<object, string>()
@@ -145,6 +148,6 @@ const reserved: readonly string[] = [
   ...'TRUE FALSE BOOLEAN STRING Nat Int Seq Len Append Head Tail SubSeq SelectSeq Cardinality IsFiniteSet'.split(' '),
   ...'Print PrintT Assert JavaTime TLCGet TLCSet Permutations SortSeq RandomElement Any ToString TLCEval'.split(' '),
   // `heard` is a parameter of fixed operators, and models also use it as the name of a property.
-  ...'Init Next Spec Nodes Config node up inbox parts cuts left monitor failed heard'.split(' '),
+  ...'Init Next Spec Nodes Config node up inbox parts cuts paused left monitor failed heard vars'.split(' '),
   ...Object.keys(prelude),
 ]

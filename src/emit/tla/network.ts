@@ -1,4 +1,4 @@
-import { type Action, action, type Features, spendBudget } from './instance.ts'
+import { type Action, action, actionOf, type Features, spendBudget } from './instance.ts'
 import { noSignals, steppedVariables } from './links.ts'
 
 /** Defines `Together`, `Reaches` and `Healed`, which describe the connectivity of the network. */
@@ -48,13 +48,16 @@ export function networkFaults(features: Features): (string | Action)[] {
       ['<<a, b>> \\notin cuts', ...spent.lines, "cuts' = cuts \\cup {<<a, b>>}", ...quiet],
       ['cuts', ...spent.primed, ...failed],
     )
-    add(
+    const mend = actionOf(
       'A cut link is restored.',
       'Mend',
-      link,
+      { params: 'a, b', over: link },
+      '',
       ['<<a, b>> \\in cuts', "cuts' = cuts \\ {<<a, b>>}", ...quiet],
       ['cuts', ...failed],
+      features,
     )
+    found.push(mend)
   }
   return found
 }

@@ -20,11 +20,12 @@ export function nodeOperators(instance: ModelInstance, features: Features, modul
   }
   module.define('Config', [], tuple(...nodes.map(node => configOf(node, module))))
   module.write(first(nodes))
-  module.write(stepOf(nodes))
+  module.write(stepOf(nodes, features))
   module.write(dispatchTables(nodes))
-  module.write(run)
+  module.write(run(features))
   if (features.downs || model.world.faults.reboots > 0) module.write(persistentState(nodes))
   module.write(features.downs ? 'Up(n) == up[n]' : 'Up(n) == n \\in Nodes')
+  module.write(features.pauses ? 'Paused(n) == n \\in paused' : 'Paused(n) == FALSE')
   module.write('Alive == {n \\in Nodes : Up(n)}')
 }
 
@@ -68,13 +69,14 @@ function first(nodes: readonly Node[]): string {
   return `\\* The states of a node's machines before it starts.\nFirst(n) ==\n${perStack(nodes, make)}\n\nFirsts == [n \\in Nodes |-> First(n)]`
 }
 
-function stepOf(nodes: readonly Node[]): string {
+function stepOf(nodes: readonly Node[], { chooses }: Features): string {
+  const choices = chooses ? ' @@ [picks |-> picks_, open |-> <<>>]' : ''
   const machines = [...new Set(nodes.flatMap(node => node.stack.machines))]
   const cases = machines.map(
     (one, i) =>
-      `  ${i === 0 ? 'CASE' : '  []'} machine = "${one.name}" -> ${one.name}_Step(Work(n, Config[n].${one.name}, state), input)`,
+      `  ${i === 0 ? 'CASE' : '  []'} machine = "${one.name}" -> ${one.name}_Step(Work(n, Config[n].${one.name}, state)${choices}, input)`,
   )
-  return `\\* One machine's part in a step of its node.\nPartOf(n, machine, state, input) ==\n${cases.join('\n')}`
+  return `\\* One machine's part in a step of its node.\nPartOf(n, machine, state, input${chooses ? ', picks_' : ''}) ==\n${cases.join('\n')}`
 }
 
 /** The tables of the machines that handle each kind of input, from the bottom of the stack upwards. */
@@ -106,7 +108,9 @@ function dispatchTables(nodes: readonly Node[]): string {
   ].join('\n')
 }
 
-const run = `\\* Runs a node's queue to completion: each input at all machines that handle it, then what they emitted, one signal after the
+function run({ chooses }: Features): string {
+  const choices = chooses ? '\n                  picks |-> w.picks, open |-> r.open \\o w.open,' : ''
+  return `\\* Runs a node's queue to completion: each input at all machines that handle it, then what they emitted, one signal after the
 \\* other, with its consequences.
 Waiting(machines, input) == <<[machines |-> machines, input |-> input, said |-> <<>>]>>
 Signal(signal) == [is |-> "signal", body |-> signal, from |-> 0]
@@ -122,24 +126,42 @@ Run(n, r) ==
   ELSE IF Head(r.queue).machines = <<>> THEN Run(n, [r EXCEPT !.queue = Heard(n, Head(@).said) \\o Tail(@)])
   ELSE LET one == Head(r.queue)
            machine == Head(one.machines)
-           w == PartOf(n, machine, r.state[machine], one.input)
+           w == PartOf(n, machine, r.state[machine], one.input${chooses ? ', r.picks' : ''})
        IN Run(n, [state |-> [r.state EXCEPT ![machine] = w.state],
                   queue |-> <<[one EXCEPT !.machines = Tail(@), !.said = @ \\o w.said]>> \\o Tail(r.queue),
-                  sent |-> r.sent \\o w.sent,
+                  sent |-> r.sent \\o w.sent,${choices}
                   said |-> r.said \\o w.said,
                   out |-> r.out \\o SelectSeq(w.said, LAMBDA s : TakesSignal(n, s.kind) = <<>>),
                   quiet |-> r.quiet /\\ w.refused /\\ ~w.acted /\\ w.sent = <<>> /\\ w.said = <<>>])
 
-\\* One step of a node: its new state, what it sends, emits, and emits to the outside; \`idle\` when nothing happened.
+${chooses ? choosingSteps : steps}
+Firing(n, machine, timer) ==
+  Stepping(n, node[n], Waiting(<<machine>>, [is |-> "timer", body |-> timer, from |-> 0]))
+Asking(n, signal) == Stepping(n, node[n], Waiting(TakesSignal(n, signal.kind), Signal(signal)))`
+}
+
+const steps = `\\* One step of a node: its new state, what it sends, emits, and emits to the outside; \`idle\` when nothing happened.
 Stepping(n, state, queue) ==
   LET r == Run(n, [state |-> state, queue |-> queue, sent |-> <<>>, said |-> <<>>, out |-> <<>>, quiet |-> TRUE])
   IN [state |-> r.state, sent |-> r.sent, said |-> r.said, out |-> r.out, idle |-> r.quiet /\\ r.state = state]
 
 Starting(n, state) ==
-  Stepping(n, state, Waiting(TakesStart(n), [is |-> "start", body |-> [kind |-> "start"], from |-> 0]))
-Firing(n, machine, timer) ==
-  Stepping(n, node[n], Waiting(<<machine>>, [is |-> "timer", body |-> timer, from |-> 0]))
-Asking(n, signal) == Stepping(n, node[n], Waiting(TakesSignal(n, signal.kind), Signal(signal)))`
+  Stepping(n, state, Waiting(TakesStart(n), [is |-> "start", body |-> [kind |-> "start"], from |-> 0]))`
+
+const choosingSteps = `\\* The results of a step whose choices begin with these values.
+RECURSIVE Results(_, _, _, _)
+Results(n, state, queue, picks_) ==
+  LET r == Run(n, [state |-> state, queue |-> queue, sent |-> <<>>, said |-> <<>>, out |-> <<>>, quiet |-> TRUE,
+                   picks |-> picks_, open |-> <<>>])
+  IN IF Len(r.open) > 0 THEN UNION {Results(n, state, queue, Append(picks_, pick_)) : pick_ \\in Head(r.open)}
+     ELSE {[state |-> r.state, sent |-> r.sent, said |-> r.said, out |-> r.out, idle |-> r.quiet /\\ r.state = state]}
+
+\\* The possible steps of a node: its new state, what it sends, emits, and emits to the outside; \`idle\` when nothing happened.
+Stepping(n, state, queue) == Results(n, state, queue, <<>>)
+
+\\* A node makes no choice when it starts.
+Starting(n, state) ==
+  CHOOSE r \\in Stepping(n, state, Waiting(TakesStart(n), [is |-> "start", body |-> [kind |-> "start"], from |-> 0])) : TRUE`
 
 function persistentState(nodes: readonly Node[]): string {
   const make = (node: Node) =>

@@ -1,8 +1,17 @@
 import type { AnyMachine } from '../../core/machine.ts'
+import { GraphRecorder } from '../../explore/live/explicit.ts'
+import { isLive } from '../../explore/live/liveness.ts'
 import { close } from '../../explore/model/close.ts'
+import type { ClosedModel } from '../../explore/model/closed.ts'
+import type { Locals } from '../../explore/state/locals.ts'
+import { PropertyEvaluator } from '../../explore/state/property-evaluator.ts'
 import { beginningOf } from '../../explore/world/beginning.ts'
+import { Space } from '../../explore/world/space.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
-import { emitTla, type TlaModule } from './tla.ts'
+import type { FairStep } from './instance.ts'
+import { emitTla, type TlaModule, unsupportedFeatures } from './tla.ts'
+
+const mostStates = 1_000_000
 
 /** Instantiates a model and translates it to TLA+. An invalid configuration is also reported as `refused`. */
 export function tlaOf(
@@ -15,5 +24,30 @@ export function tlaOf(
   if (refused.length > 0) return { refused }
   const beginning = model.begins && beginningOf(closed)
   if (typeof beginning === 'string') return { refused: [beginning] }
-  return emitTla({ model, program, nodes, monitors, operators, ...(beginning && { beginning }) })
+  const instance = { model, program, nodes, monitors, operators, ...(beginning && { beginning }) }
+  const isExported = closed.properties.some(isLive) && unsupportedFeatures(model).length === 0
+  return emitTla({
+    ...instance,
+    ...(closed.initial && { initially: closed.initial.choices }),
+    ...(isExported && { fair: fairStepsOf(closed) }),
+  })
+}
+
+/** TLC needs a constant set of fair actions, so a search collects the messages and timers that occur. */
+function fairStepsOf(closed: ClosedModel): readonly FairStep[] | string {
+  if (closed.fair.length === 0) return []
+  const space = new Space(closed, () => {})
+  if (space.begin() !== undefined) return 'the model has a runtime error'
+  const recorder = new GraphRecorder(space)
+  for (const { states } of recorder.complete(closed.bounds.map(one => new PropertyEvaluator(one, space.parts))))
+    if (states > mostStates) return `its fair actions are found by a search, which exceeds ${mostStates} states`
+  return recorder.labels.actions.map(({ kind, node, arg, strong }): FairStep => {
+    const n = closed.nodes.length
+    if (kind === 'heal') return { kind, strong }
+    if (kind === 'mend') return { kind, strong, from: Math.floor(arg / n) + 1, to: (arg % n) + 1 }
+    if (kind === 'restart' || kind === 'resume') return { kind, strong, node: node + 1 }
+    if (kind === 'operator') return { kind, strong, node: node + 1, index: arg }
+    const { input, machine } = (space.parts.locals[node] as Locals).inputs.at(arg)
+    return { kind: 'input', strong, node: node + 1, input, machine }
+  })
 }

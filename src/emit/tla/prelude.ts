@@ -61,6 +61,9 @@ BeforeFirst(list, item) ==
   LET places == {i \\in DOMAIN list : list[i] = item} IN
   IF places = {} THEN list ELSE SubSeq(list, 1, (CHOOSE i \\in places : \\A j \\in places : i <= j) - 1)`,
   },
+  Concat: {
+    text: 'RECURSIVE Concat(_)\nConcat(lists_) == IF Len(lists_) = 0 THEN <<>> ELSE Head(lists_) \\o Concat(Tail(lists_))',
+  },
   Reverse: { text: 'Reverse(list) == [i \\in DOMAIN list |-> list[Len(list) + 1 - i]]' },
   Replaced: {
     text: `Replaced(list, i, item) ==
@@ -92,5 +95,12 @@ Work(self, config, state) ==
     text: '\\* A guard left the handler, or the input is ignored here.\nRefuse(w) == [w EXCEPT !.refused = TRUE]',
   },
   Asserted: { text: 'Asserted(w, name, holds) == IF holds THEN w ELSE [w EXCEPT !.failed = @ \\cup {name}]' },
+  Choose: {
+    text: `\\* A step follows the values in \`picks\`. At the first choice beyond them it notes the options in \`open\`, and takes any.
+Choose(w, options_) ==
+  IF Len(w.picks) > 0 THEN [w |-> [w EXCEPT !.picks = Tail(@)], value |-> Head(w.picks)]
+  ELSE IF options_ = {} THEN Assert(FALSE, "oneOf an empty collection")
+  ELSE [w |-> [w EXCEPT !.open = Append(@, options_)], value |-> CHOOSE option_ \\in options_ : TRUE]`,
+  },
   Returned: { text: 'Returned(w, value) == [w |-> w, value |-> value]' },
 }

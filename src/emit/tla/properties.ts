@@ -3,6 +3,7 @@ import type { TMachine, TProperty } from '../../lang/typed.ts'
 import { atom, dot, prec, quoted } from './code.ts'
 import { expr } from './expr.ts'
 import type { Features, ModelInstance } from './instance.ts'
+import { temporalFormula, whyNotTemporal } from './liveness.ts'
 import type { Module } from './module.ts'
 import { Scope } from './scope.ts'
 
@@ -12,28 +13,36 @@ export interface Properties {
   readonly always: ReadonlyMap<string, string>
   /** Maps each `sometimes` property to its negation, an invariant that TLC is expected to find violated. */
   readonly never: ReadonlyMap<string, string>
+  /** Maps each liveness property to its temporal formula, which holds of `Spec`. */
+  readonly live: ReadonlyMap<string, string>
   /** Properties that are not in the module, each with the reason. */
   readonly leftOut: readonly string[]
 }
 
-/** Defines an invariant for each `always` property, and the negation of each `sometimes` property. */
+/** Defines an invariant for each `always` property, the negation of each `sometimes` property, and the temporal formulas. */
 export function properties(
-  { model }: ModelInstance,
+  instance: ModelInstance,
   features: Features,
   names: ReadonlyMap<TProperty, string>,
   module: Module,
 ): Properties {
+  const { model } = instance
   module.section('Properties')
+  const live = new Map<string, string>()
   const always = new Map<string, string>()
   const never = new Map<string, string>()
   const leftOut = model.deadlock ? [`${model.deadlock.text}: the check for deadlock.`] : []
   for (const one of model.properties) {
+    const name = names.get(one) as string
     if (one.temporal !== 'always' && one.temporal !== 'sometimes') {
-      const why = one.abstract ? `the refinement of ${one.abstract.name}` : 'liveness and fairness'
-      leftOut.push(`${one.temporal} ${one.name}: ${why}.`)
+      const why = one.abstract ? `the refinement of ${one.abstract.name}` : whyNotTemporal(one, instance)
+      if (why === undefined) {
+        const formula = temporalFormula(one, scopeOf(one, module), model.bounds.length > 0)
+        module.define(name, [], formula, [...one.doc, one.text])
+        live.set(one.name, name)
+      } else leftOut.push(`${one.temporal} ${one.name}: ${why}.`)
       continue
     }
-    const name = names.get(one) as string
     module.define(name, [], expr(one.condition, scopeOf(one, module)), [...one.doc, one.text])
     if (one.temporal === 'always') always.set(one.name, name)
     else never.set(one.name, defineNegation(name, module))
@@ -47,7 +56,7 @@ export function properties(
     }
     module.write(`Shown == <<${shown.join(', ')}>>`)
   }
-  return { always, never, leftOut }
+  return { always, never, live, leftOut }
 }
 
 function defineNegation(name: string, module: Module): string {

@@ -1,6 +1,7 @@
 import type { Context, Effect, Input, MachineState, Named, Step } from '../../core/machine.ts'
 import type { RecordShape } from '../../core/shape.ts'
 import type { Value } from '../../core/value.ts'
+import { firstChoiceIn } from '../../lang/interpret/walk.ts'
 import type { TMachine, TProgram } from '../../lang/typed.ts'
 import { apply, atom, type Code, quoted, record, setOf, tuple } from './code.ts'
 import { machineOperators } from './machine.ts'
@@ -27,6 +28,7 @@ export function stepModule(
   program: TProgram,
   cases: readonly StepCase[],
 ): { readonly text: string; readonly kept: number } | { readonly refused: string } {
+  if (firstChoiceIn(machine)) return { refused: 'choices, which only whole models make' }
   const shapes = [...machine.state, ...machine.config].map(field => field.shape)
   const inputShapes = [...machine.handlers, ...machine.ignores].flatMap(one => (one.shape ? [one.shape] : []))
   const named = taggedRecordsIn([...shapes, ...inputShapes, ...machine.sends, ...machine.emits])

@@ -99,10 +99,13 @@ function withStep(work: Code, scope: Scope, then: Continuation): Code {
   return letIn(name, work.doc, then.code(inner.withStep(atom(name))))
 }
 
-/** Passes a value and the scope after its evaluation to `then`. A routine call also replaces the step record. */
+/** Passes a value and the scope after its evaluation to `then`. A routine call or a choice also replaces the step record. */
 function withValue(value: TValue, scope: Scope, then: (value: Code, scope: Scope) => Code): Code {
-  if (value.kind !== 'routineCall') return then(expr(value, scope), scope)
-  const made = routineCall(value as RoutineCall, scope)
+  const options = value.kind === 'builtin' && value.op === 'oneOf' ? value.args[0] : undefined
+  if (value.kind !== 'routineCall' && !options) return then(expr(value, scope), scope)
+  const made = options
+    ? call(scope.module, 'Choose', scope.step(), expr(options, scope))
+    : routineCall(value as RoutineCall, scope)
   const [name, inner] = scope.name('done')
   return letIn(name, made.doc, then(dot(atom(name), 'value'), inner.withStep(dot(atom(name), 'w'))))
 }

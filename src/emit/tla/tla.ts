@@ -1,10 +1,11 @@
 /*
  * Translates a model to a TLA+ module for TLC. Handlers and routines become pure operators on a step record `w` (`Work` in
  * `prelude`), which holds a machine's state and the messages (`sent`) and signals (`said`) of the step so far: see `machine`,
- * `stmt` and `expr`. `nodes` composes machines into stacks, `world` builds `Init` and `Next`, and `properties` the invariants.
+ * `stmt` and `expr`. `nodes` composes machines into stacks, `world` builds `Init` and `Next`, `liveness` builds
+ * `Spec`, and `properties` the invariants and temporal formulas.
  */
 
-import { whyAwaits } from '../../core/stack.ts'
+import { awaits } from '../../core/stack.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { type Features, featuresOf, type ModelInstance } from './instance.ts'
 import { machineOperators } from './machine.ts'
@@ -24,7 +25,7 @@ export interface TlaModule extends Properties {
 /** Translates a model, or lists the constructs that prevent its translation. */
 export function emitTla(instance: ModelInstance): TlaModule | { readonly refused: readonly string[] } {
   const refused = unsupportedFeatures(instance.model)
-  if (instance.nodes.some(one => whyAwaits(one.stack))) refused.push('messages that wait (`await`)')
+  if (instance.nodes.some(one => awaits(one.stack))) refused.push('messages that wait (`await`)')
   if (refused.length > 0) return { refused }
   try {
     return translate(instance)
@@ -34,14 +35,14 @@ export function emitTla(instance: ModelInstance): TlaModule | { readonly refused
   }
 }
 
-/** A TLC configuration that checks these invariants. With `counting`, TLC distinguishes the same states as Muster does. */
-export function tlcConfig(module: TlaModule, invariants: readonly string[], counting = false): string {
+/** A TLC configuration that checks these formulas. With `counting`, TLC distinguishes the same states as Muster does. */
+export function tlcConfig(module: TlaModule, formulas: readonly string[], counting = false): string {
+  const temporal = new Set(module.live.values())
   return [
-    'INIT Init',
-    'NEXT Next',
+    ...(formulas.some(one => temporal.has(one)) ? ['SPECIFICATION Spec'] : ['INIT Init', 'NEXT Next']),
     'CHECK_DEADLOCK FALSE',
     ...(counting && module.monitored ? ['VIEW Shown'] : []),
-    ...invariants.map(one => `INVARIANT ${one}`),
+    ...formulas.map(one => `${temporal.has(one) ? 'PROPERTY' : 'INVARIANT'} ${one}`),
     '',
   ].join('\n')
 }
@@ -51,11 +52,9 @@ export function unsupportedFeatures({ world }: Pick<TModel, 'world'>): string[] 
   const found: string[] = []
   if (world.clocks) found.push('timed clocks')
   if (world.running) found.push('running clocks')
-  if (world.faults.pauses > 0) found.push('pauses')
   if (world.faults.faults !== Number.POSITIVE_INFINITY) found.push('one budget for all faults')
   if (world.views?.anyOrder || world.faults.abandoned > 0) found.push('views in any order')
   if (world.views?.turns) found.push('views with turns')
-  if (world.initially) found.push('several initial states (`initially`)')
   if (world.gone) found.push('nodes that leave')
   if (world.schedule.length > 0) found.push('schedules')
   const { crashes, reboots, restarts, partitions, cuts } = world.faults
@@ -71,16 +70,17 @@ function translate(instance: ModelInstance): TlaModule {
   const module = new Module(program, taggedRecordsOf(instance))
   // Properties claim their names first, so that they keep them and no local variable takes one.
   const names = new Map(model.properties.map(one => [one, module.names.claim(one.name, `Property_${one.name}`)]))
+  module.links = features.links
   module.use('Ascending')
   module.use('LeastOf')
   module.use('Work')
   for (const machine of [...machines, ...model.monitors]) machineOperators(machine, module)
   nodeOperators(instance, features, module)
   worldOperators(instance, features, module)
-  const { always, never, leftOut } = properties(instance, features, names, module)
+  const { always, never, live, leftOut } = properties(instance, features, names, module)
   const head = header(model, features, leftOut)
   const text = `${head}\n\n${module.text}\n\n${'='.repeat(96)}\n`
-  return { name: model.name, text, always, never, monitored: features.monitors, leftOut }
+  return { name: model.name, text, always, never, live, monitored: features.monitors, leftOut }
 }
 
 /** All tagged records that can occur in the values of this model. */
@@ -90,7 +90,7 @@ function taggedRecordsOf({ model, nodes }: ModelInstance): TaggedRecord[] {
   return taggedRecordsIn([
     ...machines.flatMap(one => [...one.receives, ...one.hears, ...one.sends, ...one.emits, ...one.timers]),
     ...own.flatMap(one => [...one.state, ...one.config].map(field => field.shape)),
-    ...model.world.operators.map(one => one.signal),
+    ...[...model.world.operators, ...(model.world.initially ?? [])].map(one => one.signal),
   ])
 }
 
@@ -103,6 +103,7 @@ function header(model: TModel, features: Features, leftOut: readonly string[]): 
     inbox: 'by id, the messages in flight to it',
     parts: 'the network partitions',
     cuts: 'links that are cut, <<from, to>>',
+    paused: 'the nodes that are suspended',
     left: 'the remaining fault budgets',
     monitor: 'the states of the monitors',
     failed: 'assertions of monitors that failed in the last step',

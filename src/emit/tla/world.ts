@@ -5,6 +5,7 @@ import { init } from './init.ts'
 import { inputActions } from './inputs.ts'
 import type { Features, ModelInstance } from './instance.ts'
 import { linkOperators } from './links.ts'
+import { defineSpec } from './liveness.ts'
 import type { Module } from './module.ts'
 import { monitorOperators } from './monitors.ts'
 import { networkFaults, reachOperators } from './network.ts'
@@ -41,9 +42,10 @@ export function worldOperators(instance: ModelInstance, features: Features, modu
     return name
   })
   const disjuncts = names.length > 0 ? names.map(name => `     \\/ ${name}`) : ['     \\/ FALSE']
-  module.write(
-    ['Next ==', ...bounds.map(name => `  /\\ ${name}`), `  /\\ ${disjuncts.join('\n').trimStart()}`].join('\n'),
-  )
+  if (bounds.length > 0) module.write(`Within == ${bounds.join(' /\\ ')}`)
+  const within = bounds.length > 0 ? ['  /\\ Within'] : []
+  module.write(['Next ==', ...within, `  /\\ ${disjuncts.join('\n').trimStart()}`].join('\n'))
+  if (typeof instance.fair === 'object') defineSpec(instance, instance.fair, features, module)
 }
 
 /** Defines `Stepped` for a world without links or views. */

@@ -1,9 +1,10 @@
-import { partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
+import { choiceOf, partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
 import type { TBlock, TStmt } from '../../lang/typed.ts'
 
 /** Whether a block may change the step record: its state, its effects, or whether its input counts as refused. */
 export function changesStep(block: TBlock): boolean {
   return [...statementsIn(block)].some(stmt => {
+    if (choiceOf(stmt)) return true
     switch (stmt.kind) {
       case 'let':
         return stmt.value.kind === 'routineCall'

@@ -8,8 +8,8 @@ import type { ClosedModel } from '../model/closed.ts'
 import { type Limits, noLimits, type Report } from '../results/report.ts'
 import { suitsFields } from '../search/engine.ts'
 import { defaultSearchOptions, explore } from '../search/search.ts'
+import { PackedVectors } from '../tables/packed-vectors.ts'
 import { ballots, closedOf } from '../testing/closed-of.ts'
-import { PackedVectors } from './store.ts'
 
 const guards = [
   ...['true', 'flags[i]', 'not flags[j]', 'counts[i] < 2', 'counts[i] != counts[j]', 'sum(counts) < 3', 'n != i'],

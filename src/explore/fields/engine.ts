@@ -1,24 +1,25 @@
 /*
  * The engine for models of one node (`suitsFields`), whose local steps never repeat as a whole. A state is a vector of
- * value ids, with a slot for each field or for each item of a list or map (`field`, `store`). Each handler and each
+ * value ids, with a slot for each field or for each item of a list or map (`field`). Each handler and each
  * property is cached as a decision tree over the queries that it makes on the state (`decision-tree`). On a miss, the
  * machine's own reducer runs on a state that records its reads and writes (`steps`, `tracer`, `traced`).
  */
 
 import type { NodeState } from '../../core/stack.ts'
-import type { Explicit } from '../live/explicit.ts'
+import type { Built, Explicit, Reader } from '../live/explicit.ts'
+import type { View } from '../model/closed.ts'
 import type { CheckedProperty } from '../packed/property-tables.ts'
 import { round, type SearchListener } from '../packed/rounds.ts'
 import type { SiteCounts } from '../results/coverage.ts'
 import type { LocalStates } from '../results/growth.ts'
 import { emptyOutcome, type Locals } from '../state/locals.ts'
 import { type PropertyValue, propertyValueOf, viewOf } from '../state/property-evaluator.ts'
+import { PackedVectors } from '../tables/packed-vectors.ts'
 import type { Space } from '../world/space.ts'
 import { DecisionTree } from './decision-tree.ts'
 import type { Write } from './field.ts'
 import { graphOf } from './graph.ts'
 import { type Effect, Steps } from './steps.ts'
-import { PackedVectors } from './store.ts'
 import { Tracer } from './tracer.ts'
 
 /** The decision trees may have this many nodes in total, plus one for every four states. */
@@ -33,6 +34,7 @@ export class FieldEngine {
   readonly #listener: SearchListener
   readonly #tracer: Tracer
   readonly #steps: Steps
+  readonly #view: View
   readonly #rulings: readonly DecisionTree<PropertyValue>[]
   readonly #closed: boolean[]
   readonly #store: PackedVectors
@@ -64,12 +66,12 @@ export class FieldEngine {
     this.#tracer = tracer
     this.#steps = new Steps(space.parts, tracer)
     // A property that tests for deadlock is evaluated only in states without an enabled action.
-    const view = Object.assign(
+    this.#view = Object.assign(
       viewOf(space.parts, this.#template, () => tracer.state),
       { stuck: () => true },
     )
     this.#rulings = properties.map(
-      ({ judge }) => new DecisionTree(tracer, () => propertyValueOf(() => judge.property.evaluate(view))),
+      ({ judge }) => new DecisionTree(tracer, () => propertyValueOf(() => judge.property.evaluate(this.#view))),
     )
     this.#closed = properties.map(() => false)
     this.#store = new PackedVectors(tracer.columns.length + 1)
@@ -101,8 +103,17 @@ export class FieldEngine {
     return [{ what, size: this.states.size }, ...this.#space.parts.sizes().filter(one => one.what !== what)]
   }
 
-  graph(): Generator<number, Explicit> {
-    return graphOf(this, this.#space.model)
+  graph(): Generator<Built, Explicit> {
+    return graphOf(this, this.#space.parts)
+  }
+
+  readonly reader: Reader = compute => {
+    const tree = new DecisionTree(this.#tracer, () => compute(this.#view))
+    return index => {
+      if (index === 0 && this.#space.hasRoot) return undefined
+      if (tree.size > this.#nodeLimit) tree.forget()
+      return tree.of(this.#store.read(index, this.#vector))
+    }
   }
 
   begin(): void {
@@ -147,17 +158,16 @@ export class FieldEngine {
     return this.#store.ended(index)
   }
 
-  /** Visits the transitions of an expanded state, each with the index of its input (-1 from the root) and its target. */
-  successors(index: number, visit: (input: number, target: number) => void): void {
+  /** Visits the transitions of an expanded state, each with the index of its operator input (-1 from the root) and its target. */
+  successors(index: number, visit: (operator: number, target: number) => void): void {
     if (index === 0 && this.#space.hasRoot) for (const target of this.#initial) visit(-1, target)
     else if (!this.ended(index)) {
       if (index % round.least === 0) this.#evict()
       const vector = this.#store.read(index, this.#vector)
-      const { inputs } = this.#steps
-      for (let i = 0; i < inputs.length; i++) {
-        const { idle, writes } = (inputs[i] as DecisionTree<Effect>).of(vector)
-        if (!idle) visit(i, this.#apply(index, vector, writes))
-      }
+      const { inputs, operators } = this.#steps
+      for (let i = 0; i < inputs.length; i++)
+        for (let one: Effect | undefined = (inputs[i] as DecisionTree<Effect>).of(vector); one; one = one.next)
+          if (!one.idle) visit(operators[i] as number, this.#apply(index, vector, one.writes))
     }
   }
 
@@ -200,14 +210,14 @@ export class FieldEngine {
   #expand(parent: number): void {
     const vector = this.#store.read(parent, this.#vector)
     const actions = this.#steps.inputs.length
-    for (let i = 0; i < actions; i++) {
-      const effect = this.#steps.take(i, vector)
-      if (effect.idle) continue
-      this.generated++
-      const { breach, writes } = effect
-      if (breach !== undefined) this.#listener.stopped(parent, { ...emptyOutcome, breach })
-      else this.#apply(parent, vector, writes)
-    }
+    for (let i = 0; i < actions; i++)
+      for (let effect: Effect | undefined = this.#steps.take(i, vector); effect; effect = effect.next) {
+        if (effect.idle) continue
+        this.generated++
+        const { breach, writes } = effect
+        if (breach !== undefined) this.#listener.stopped(parent, { ...emptyOutcome, breach })
+        else this.#apply(parent, vector, writes)
+      }
   }
 
   /** Applies writes to a stored state, stores the result if it is new, and returns its index. */

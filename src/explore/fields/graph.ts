@@ -1,46 +1,39 @@
-import type { Explicit } from '../live/explicit.ts'
-import type { ClosedModel } from '../model/closed.ts'
+import type { Built, Explicit, Reader } from '../live/explicit.ts'
+import { FairLabels } from '../live/labels.ts'
+import type { Parts } from '../state/parts.ts'
+import { kindOf } from '../world/actions.ts'
 
 interface Searched {
   readonly count: number
   readonly generated: number
-  successors(index: number, visit: (input: number, target: number) => void): void
+  successors(index: number, visit: (operator: number, target: number) => void): void
   ended(index: number): boolean
-  tuple(index: number): Int32Array
+  readonly reader: Reader
 }
 
 /** Builds the same state graph as `explicit` from a finished search without violations, using its cached steps. */
-export function* graphOf(engine: Searched, { fair }: ClosedModel): Generator<number, Explicit> {
-  const { count } = engine
+export function* graphOf(engine: Searched, parts: Parts): Generator<Built, Explicit> {
+  const { count: size } = engine
   const edges = engine.generated - 1
-  const firsts = new Int32Array(count + 1)
-  const [targets, labels, actions] = [new Int32Array(edges), new Int32Array(edges), new Int32Array(edges)]
-  const fairness = fair.filter(one => one.what === 'operators')
-  const strong = fairness.some(one => one.strength === 'strong')
-  const names = new Map<number, number>()
+  const bytes = 4 * (size + 2 * edges)
+  yield { states: 0, bytes }
+  const [first, target, label] = [new Int32Array(size + 1), new Int32Array(edges), new Int32Array(edges)]
+  const labels = new FairLabels(parts)
   let edge = 0
-  for (let from = 0; from < count; from++) {
-    if ((from & 1023) === 0) yield count
-    const first = edge
-    firsts[from] = first
-    engine.successors(from, (input, target) => {
-      if (input >= 0 && fairness.length > 0 && !names.has(input)) names.set(input, names.size)
-      targets[edge] = target
-      labels[edge] = names.get(input) ?? -1
-      actions[edge] = edge - first
-      edge++
-    })
+  const visit = (operator: number, to: number): void => {
+    target[edge] = to
+    label[edge++] = operator < 0 ? -1 : labels.of(kindOf.operator, 0, operator)
   }
-  firsts[count] = edge
-  return {
-    size: count,
-    labels: names.size,
-    first: one => firsts[one] as number,
-    target: one => targets[one] as number,
-    label: one => labels[one] as number,
-    action: one => actions[one] as number,
-    strong: () => strong,
-    open: one => engine.ended(one),
-    state: index => engine.tuple(index),
+  const expand = (from: number, to: number): void => {
+    for (let state = from; state < to; state++) {
+      engine.successors(state, visit)
+      first[state + 1] = edge
+    }
   }
+  for (let from = 0; from < size; from += 4096) {
+    yield { states: from, bytes }
+    expand(from, Math.min(size, from + 4096))
+  }
+  const strong = labels.actions.map(one => one.strong)
+  return { size, first, target, label, strong, bytes, open: one => engine.ended(one), reader: () => engine.reader }
 }

@@ -1,3 +1,4 @@
+import { branchesOf } from '../../core/choice.ts'
 import { type AnyMachine, Breach, type Input, type MachineState } from '../../core/machine.ts'
 import { type Rules, takeStep } from '../../core/reduce.ts'
 import { type Node, nodeStep, takers } from '../../core/stack.ts'
@@ -15,6 +16,8 @@ export interface Effect {
   readonly idle: boolean
   readonly breach: string | undefined
   readonly writes: readonly Write[]
+  /** With `oneOf`, the next result of the same input. If the first result is idle, all are. It also has the sites of all. */
+  readonly next: Effect | undefined
   /** The indices of the coverage counters that the step passed. */
   readonly sites: readonly number[]
   /** The effect is stored in a decision tree. */
@@ -30,6 +33,8 @@ const effectBytes = 200
 export class Steps {
   /** In the order of the actions. */
   readonly inputs: readonly DecisionTree<Effect>[]
+  /** The index of each in `ClosedModel.operators`. */
+  readonly operators: number[] = []
   readonly #locals: Locals
   readonly #tracer: Tracer
   readonly #node: Node
@@ -60,6 +65,7 @@ export class Steps {
       const cached: Effect[] = []
       this.#ids.push(parts.operated[0]?.[i] as number)
       this.#cached.push(cached)
+      this.operators.push(i)
       return new DecisionTree(tracer, caching => {
         const effect = this.#run(input, caching)
         if (caching) cached.push(effect)
@@ -128,15 +134,25 @@ export class Steps {
   #run(input: Input, cached: boolean): Effect {
     const sites: number[] = []
     this.#sites = sites
+    const results = branchesOf(() => this.#result(input)).flatMap(one => one.result ?? [])
+    const chained = results.reduceRight<Effect | undefined>(
+      (next, { breach, writes }) => ({ idle: false, breach, writes, next, sites, cached, times: 0 }),
+      undefined,
+    )
+    return chained ?? { idle: true, breach: undefined, writes: noWrites, next: undefined, sites, cached, times: 0 }
+  }
+
+  /** Runs the reducers once. Returns `undefined` if the step is idle. */
+  #result(input: Input): Pick<Effect, 'breach' | 'writes'> | undefined {
+    this.#tracer.undo()
     try {
       const step = nodeStep(this.#node, this.#tracer.state, input, this.#options)
       for (const part of step.parts) this.#recordTaken(part.machine, bodyOf(part.input).kind)
       // The state is written in place, so `nodeStep` cannot detect whether it changed.
-      const idle = step.idle && !this.#tracer.changed()
-      return { idle, breach: undefined, writes: idle ? noWrites : this.#tracer.writes(), sites, cached, times: 0 }
+      return step.idle && !this.#tracer.changed() ? undefined : { breach: undefined, writes: this.#tracer.writes() }
     } catch (error) {
       if (!(error instanceof Breach)) throw error
-      return { idle: false, breach: error.message, writes: noWrites, sites, cached, times: 0 }
+      return { breach: error.message, writes: noWrites }
     }
   }
 

@@ -70,6 +70,11 @@ export class Tracer implements Run {
     this.#written = []
   }
 
+  /** Discards the writes of the run, so that it can begin again. Its queries stay. */
+  undo(): void {
+    for (const one of this.#written.splice(0)) one.run = -1
+  }
+
   ask(query: Lookup): void {
     if (query.run === this.#run) return
     query.run = this.#run

@@ -1,27 +1,41 @@
 import { components } from './components.ts'
-import type { Graph } from './graph.ts'
+import { enables, type Graph } from './graph.ts'
+import { Scratch } from './scratch.ts'
 
-/** For a set of states: in how many of them each fair action is enabled, and which fair actions label an edge within the set. */
-interface Tally {
-  readonly enabled: ReadonlyMap<number, number>
-  readonly taken: ReadonlySet<number>
+/** A fair action that is enabled in a set of states. */
+interface Demand {
+  readonly label: number
+  /** The number of states in which it is enabled, and the last of them. */
+  states: number
+  last: number
+  /** It labels an edge within the set. */
+  taken: boolean
 }
 
-export function tallyOf(graph: Graph, states: readonly number[]): Tally {
-  const within = new Set(states)
-  const enabled = new Map<number, number>()
-  const taken = new Set<number>()
-  for (const state of states) {
-    const here = new Set<number>()
-    for (let edge = graph.first(state); edge < graph.first(state + 1); edge++) {
-      const label = graph.label(edge)
-      if (label < 0) continue
-      here.add(label)
-      if (within.has(graph.target(edge))) taken.add(label)
+/** The fair actions that are enabled in a set of states, in ascending order. */
+export function demandsOf(graph: Graph, states: Int32Array): Demand[] {
+  const { first, target, label: labels } = graph
+  const byLabel: (Demand | undefined)[] = []
+  const all: Demand[] = []
+  Scratch.of(graph).within(states, within => {
+    for (let i = 0; i < states.length; i++) {
+      const state = states[i] as number
+      for (let edge = first[state] as number; edge < (first[state + 1] as number); edge++) {
+        const label = labels[edge] as number
+        if (label < 0) continue
+        let demand = byLabel[label]
+        if (!demand) {
+          demand = { label, states: 0, last: -1, taken: false }
+          byLabel[label] = demand
+          all.push(demand)
+        }
+        if (demand.last !== state) demand.states++
+        demand.last = state
+        if (within[target[edge] as number] === 1) demand.taken = true
+      }
     }
-    for (const label of here) enabled.set(label, (enabled.get(label) ?? 0) + 1)
-  }
-  return { enabled, taken }
+  })
+  return all.sort((a, b) => a.label - b.label)
 }
 
 /**
@@ -29,25 +43,18 @@ export function tallyOf(graph: Graph, states: readonly number[]): Tally {
  * all states of a set but never taken within it, no subset is fair either. If a strongly fair action is enabled in some states but
  * never taken, those states are removed and the components of the rest are examined.
  */
-export function fairPart(graph: Graph, component: readonly number[]): readonly number[] | undefined {
-  const work: (readonly number[])[] = [component]
+export function fairPart(graph: Graph, component: Int32Array): Int32Array | undefined {
+  const work = [component]
   for (let states = work.pop(); states; states = work.pop()) {
-    const { enabled, taken } = tallyOf(graph, states)
     const size = states.length
-    const starved = [...enabled].filter(([label]) => !taken.has(label))
-    if (starved.some(([, count]) => count === size)) continue
-    const avoided = new Set(starved.filter(([label]) => graph.strong(label)).map(([label]) => label))
+    const starved = demandsOf(graph, states).filter(one => !one.taken)
+    if (starved.some(one => one.states === size)) continue
+    const avoided = new Set(starved.map(one => one.label).filter(label => graph.strong[label]))
     if (avoided.size === 0) return states
-    const left = states.filter(state => !canTake(graph, state, avoided))
-    const within = new Set(left)
+    const left = states.filter(state => !enables(graph, state, avoided)).sort()
+    const found = Scratch.of(graph).within(left, within => components(graph, within, left, left.length))
     // Components are examined in the order found, so that the result depends only on the graph.
-    work.push(...components(graph, state => within.has(state), left).reverse())
+    for (let i = found.count - 1; i >= 0; i--) work.push(found.at(i))
   }
   return undefined
-}
-
-function canTake(graph: Graph, state: number, labels: ReadonlySet<number>): boolean {
-  for (let edge = graph.first(state); edge < graph.first(state + 1); edge++)
-    if (labels.has(graph.label(edge))) return true
-  return false
 }

@@ -1,20 +1,46 @@
 /** A finite state graph with fairness labels, on which liveness is decided. State 0 is the initial state. */
 export interface Graph {
   readonly size: number
-  /** The edges of state `s` are those from `first(s)` up to `first(s + 1)`. */
-  readonly first: (state: number) => number
-  readonly target: (edge: number) => number
-  /** The fair action to which an edge belongs, or -1. Several edges of one state may have the same label. */
-  readonly label: (edge: number) => number
-  /** The number of fair actions, which are numbered from 0. Each is weakly fair unless it is `strong`. */
-  readonly labels: number
-  readonly strong: (label: number) => boolean
+  /** The edges of state `s` are those from `first[s]` up to `first[s + 1]`, in the order of its actions. */
+  readonly first: Int32Array
+  readonly target: Int32Array
+  /** By edge, the fair action to which it belongs, or -1. Several edges of one state may have the same label. */
+  readonly label: Int32Array
+  /** By fair action, whether it is strongly fair rather than weakly. */
+  readonly strong: readonly boolean[]
   /** Whether a state is outside a bound, so that its successors are unknown. A run that reaches it is not checked. */
   readonly open: (state: number) => boolean
 }
+
+/** A set of states: 1 for a member, 0 for any other. */
+export type Region = Uint8Array
 
 /** A path of edges from state 0. With `loop` it is a lasso whose cycle begins at that index; otherwise it ends in a deadlock. */
 export interface Run {
   readonly edges: readonly number[]
   readonly loop?: number
+}
+
+export function regionOf({ size }: Graph, contains: (state: number) => boolean): Region {
+  const region = new Uint8Array(size)
+  for (let state = 0; state < size; state++) region[state] = contains(state) ? 1 : 0
+  return region
+}
+
+/** The source state of an edge, by binary search: edges are numbered in the order of their sources. */
+export function sourceOf({ size, first }: Graph, edge: number): number {
+  let [low, high] = [0, size - 1]
+  while (low < high) {
+    const middle = (low + high + 1) >> 1
+    if ((first[middle] as number) <= edge) low = middle
+    else high = middle - 1
+  }
+  return low
+}
+
+/** Whether an edge of a state has one of these labels. */
+export function enables({ first, label }: Graph, state: number, labels: ReadonlySet<number>): boolean {
+  for (let edge = first[state] as number; edge < (first[state + 1] as number); edge++)
+    if (labels.has(label[edge] as number)) return true
+  return false
 }

@@ -6,12 +6,12 @@
 
 import type { ClosedProperty } from '../model/closed.ts'
 import { replay } from '../results/path.ts'
-import type { Conclusion, Finding } from '../results/report.ts'
-import { PropertyEvaluator } from '../state/property-evaluator.ts'
+import type { Conclusion, Finding, Phase } from '../results/report.ts'
 import type { Space } from '../world/space.ts'
-import { type Explicit, explicit } from './explicit.ts'
+import type { Built, Explicit } from './explicit.ts'
 import { formulasOf } from './formulas.ts'
-import type { Run } from './graph.ts'
+import { type Run, sourceOf } from './graph.ts'
+import { scratchBytes } from './scratch.ts'
 import { isTested, stemTo, violation } from './violation.ts'
 
 export function isLive({ temporal }: ClosedProperty): boolean {
@@ -21,27 +21,30 @@ export function isLive({ temporal }: ClosedProperty): boolean {
 /**
  * Checks `leadsTo`, `eventually` and `always eventually` on all fair, maximal runs. A run that leaves the model's bounds is not
  * checked, and a property that only such runs could violate is vacuous. A counterexample is a lasso (`loop`) or ends in a deadlock.
- * `safe` is the conclusion of the safety search. `known` builds the graph, for an engine that can do so faster.
+ * `safe` is the conclusion of the safety search. `building` builds the graph. The memory that a phase yields includes what it is
+ * about to allocate.
  */
 export function* liveness(
   space: Space,
   safe: Conclusion,
-  known?: Generator<number, Explicit>,
-): Generator<number, Conclusion> {
-  const properties = space.model.properties.filter(isLive)
-  if (properties.length === 0) return safe
-  const bounds = space.model.bounds.map(one => new PropertyEvaluator(one, space.parts))
-  const graph = yield* known ?? explicit(space, bounds)
+  building: Generator<Built, Explicit>,
+): Generator<Phase, Conclusion> {
+  const { bounds, properties } = space.model
+  let step = building.next()
+  for (; !step.done; step = building.next()) yield { name: 'liveness, building the graph', ...step.value }
+  const graph = step.value
   // Without an initial state there is no run.
   if (space.hasRoot && graph.size === 1) return safe
   const findings: Finding[] = []
   const vacuous = [...safe.vacuous]
-  for (const property of properties) {
-    const formulas = formulasOf(property, graph, space.parts)
-    const found = yield* counterexample(property, formulas, graph)
+  for (const property of properties.filter(isLive)) {
+    const phase = { name: `liveness of ${property.name}`, bytes: graph.bytes + scratchBytes * graph.size }
+    yield phase
+    const formulas = formulasOf(property, graph)
+    const found = yield* counterexample(property, formulas, graph, phase)
     if (found) {
       const { edges, ...rest } = found
-      const path = edges.map(graph.action)
+      const path = edges.map(edge => edge - (graph.first[sourceOf(graph, edge)] as number))
       findings.push({ property: property.name, ...rest, length: path.length, path, steps: replay(space, path).steps })
     } else if (hasNoInstance(property, formulas)) vacuous.push(`an instance of ${property.temporal} ${property.name}`)
     else if (bounds.length > 0 && !isSwitchedOff(property) && Array.isArray(formulas) && !isTested(graph, formulas))
@@ -68,11 +71,12 @@ function* counterexample(
   property: ClosedProperty,
   formulas: ReturnType<typeof formulasOf>,
   graph: Explicit,
-): Generator<number, Counterexample | undefined> {
+  phase: Phase,
+): Generator<Phase, Counterexample | undefined> {
   if ('breach' in formulas) return { text: formulas.breach, edges: stemTo(graph, formulas.state) ?? [] }
   let best: Counterexample | undefined
   for (const { instance, ...formula } of formulas) {
-    if (instance) yield graph.size
+    yield phase
     // Without `for` the order stays: models state the lengths that it gives in `expect`.
     const run = violation(graph, formula, instance !== undefined)
     if (!run || (best && best.edges.length <= run.edges.length)) continue

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Graph, Run } from './graph.ts'
-import { type Formula, sourceOf, violation } from './violation.ts'
+import { type Graph, type Run, sourceOf } from './graph.ts'
+import { type Formula, violation } from './violation.ts'
 
 interface Drawn {
   readonly size: number
@@ -38,11 +38,10 @@ function graphOf(one: Drawn): { graph: Graph; p: boolean[]; q: boolean[] } {
   return {
     graph: {
       size: order.length,
-      first: state => firsts[state] ?? sorted.length,
-      target: edge => order.indexOf(sorted[edge]?.to as number),
-      label: edge => sorted[edge]?.label as number,
-      labels: 3,
-      strong: label => one.strong[label] as boolean,
+      first: Int32Array.of(...firsts, sorted.length),
+      target: Int32Array.from(sorted, edge => order.indexOf(edge.to)),
+      label: Int32Array.from(sorted, edge => edge.label),
+      strong: one.strong,
       open: state => one.open[order[state] as number] as boolean,
     },
     p: order.map(state => one.p[state] as boolean),
@@ -51,7 +50,7 @@ function graphOf(one: Drawn): { graph: Graph; p: boolean[]; q: boolean[] } {
 }
 
 const edgesOf = (graph: Graph, state: number) =>
-  [...Array(graph.first(state + 1) - graph.first(state)).keys()].map(i => graph.first(state) + i)
+  [...Array(graph.first[state + 1] - graph.first[state]).keys()].map(i => graph.first[state] + i)
 
 /** Brute force: looks for a set of states that is strongly connected, fair, without the goal, and reachable while the goal is due. */
 function broken(graph: Graph, formula: Formula): boolean {
@@ -59,7 +58,7 @@ function broken(graph: Graph, formula: Formula): boolean {
   const reach = (from: readonly number[], within: (state: number) => boolean): Set<number> => {
     const seen = new Set(from.filter(within))
     for (const state of seen)
-      for (const edge of edgesOf(graph, state)) if (within(graph.target(edge))) seen.add(graph.target(edge))
+      for (const edge of edgesOf(graph, state)) if (within(graph.target[edge])) seen.add(graph.target[edge])
     return seen
   }
   const without = (state: number) => !formula.goal(state)
@@ -72,13 +71,13 @@ function broken(graph: Graph, formula: Formula): boolean {
   for (let bits = 1; bits < 2 ** graph.size; bits++) {
     const set = all.filter(state => (bits >> state) & 1)
     if (!set.every(state => bad.has(state))) continue
-    const inner = set.flatMap(state => edgesOf(graph, state)).filter(edge => set.includes(graph.target(edge)))
+    const inner = set.flatMap(state => edgesOf(graph, state)).filter(edge => set.includes(graph.target[edge]))
     if (inner.length === 0) continue
     if (!set.every(state => reach([state], one => set.includes(one)).size === set.length)) continue
     const fair = [0, 1, 2].every(label => {
-      if (inner.some(edge => graph.label(edge) === label)) return true
-      const can = set.filter(state => edgesOf(graph, state).some(edge => graph.label(edge) === label))
-      return graph.strong(label) ? can.length === 0 : can.length < set.length
+      if (inner.some(edge => graph.label[edge] === label)) return true
+      const can = set.filter(state => edgesOf(graph, state).some(edge => graph.label[edge] === label))
+      return graph.strong[label] ? can.length === 0 : can.length < set.length
     })
     if (fair) return true
   }
@@ -90,7 +89,7 @@ function verify(graph: Graph, run: Run, formula: Formula): void {
   const states = [0]
   for (const edge of run.edges) {
     expect(sourceOf(graph, edge)).toBe(states.at(-1))
-    states.push(graph.target(edge))
+    states.push(graph.target[edge])
   }
   const last = states.at(-1) as number
   if (run.loop === undefined) {
@@ -102,9 +101,9 @@ function verify(graph: Graph, run: Run, formula: Formula): void {
     expect(round.length).toBeGreaterThan(0)
     const there = [...new Set(states.slice(run.loop))]
     for (const label of [0, 1, 2]) {
-      if (round.some(edge => graph.label(edge) === label)) continue
-      const can = there.filter(state => edgesOf(graph, state).some(edge => graph.label(edge) === label))
-      if (graph.strong(label)) expect(can).toEqual([])
+      if (round.some(edge => graph.label[edge] === label)) continue
+      const can = there.filter(state => edgesOf(graph, state).some(edge => graph.label[edge] === label))
+      if (graph.strong[label]) expect(can).toEqual([])
       else expect(can.length).toBeLessThan(there.length)
     }
   }

@@ -1,7 +1,8 @@
+import { IntList } from '../tables/int-list.ts'
 import { components } from './components.ts'
 import { fairPart } from './fair.ts'
-import type { Graph, Run } from './graph.ts'
-import { lasso, shortestPath } from './lasso.ts'
+import { type Graph, type Region, type Run, regionOf } from './graph.ts'
+import { lasso, type Path, shortestPath } from './lasso.ts'
 
 /** A liveness property of all fair, maximal runs, given as predicates on state indices. */
 export type Formula =
@@ -18,23 +19,24 @@ export type Formula =
  * in one. `nearest` tries the components closest to the initial state first, which gives shorter runs.
  */
 export function violation(graph: Graph, formula: Formula, nearest = false): Run | undefined {
-  const without = (state: number) => !formula.goal(state)
-  const starts = startsOf(graph, formula)
+  const { without, starts } = obligationsOf(graph, formula)
   if (starts.length === 0) return undefined
-  const ends = shortestPath(graph, starts, without, { state: state => isEnd(graph, state) })
-  if (ends) {
-    const start = ends[0] === undefined ? (starts.find(one => isEnd(graph, one)) as number) : sourceOf(graph, ends[0])
-    return { edges: [...(stemTo(graph, start) as number[]), ...ends] }
+  const fromInitial = ({ start, edges }: Path) => [...(stemTo(graph, start) as readonly number[]), ...edges]
+  const ends = hasEnd(graph) && shortestPath(graph, starts, without, { state: state => isEnd(graph, state) })
+  if (ends) return { edges: fromInitial(ends) }
+  const loops = components(graph, without, starts, graph.size)
+  const order = Int32Array.from({ length: loops.count }, (_, i) => i)
+  if (nearest) {
+    const lowest = order.map(i => loops.at(i).reduce((a, b) => Math.min(a, b)))
+    order.sort((a, b) => (lowest[a] as number) - (lowest[b] as number))
   }
-  const loops = components(graph, without, starts)
-  if (nearest) loops.sort(([a = 0], [b = 0]) => a - b)
-  for (const component of loops) {
-    const part = fairPart(graph, component)
+  for (const i of order) {
+    const part = fairPart(graph, loops.at(i))
     if (!part) continue
-    const states = new Set(part)
-    const path = shortestPath(graph, starts, without, { state: state => states.has(state) }) as number[]
-    const start = path[0] === undefined ? (starts.find(one => states.has(one)) as number) : sourceOf(graph, path[0])
-    return lasso(graph, [...(stemTo(graph, start) as number[]), ...path], part)
+    const fair = new Uint8Array(graph.size)
+    for (const state of part) fair[state] = 1
+    const path = shortestPath(graph, starts, without, { state: state => fair[state] === 1 }) as Path
+    return lasso(graph, fromInitial(path), fair)
   }
   return undefined
 }
@@ -44,9 +46,11 @@ export function violation(graph: Graph, formula: Formula, nearest = false): Run 
  * or every goal that becomes due is reached before a bound is.
  */
 export function isTested(graph: Graph, formulas: readonly Formula[]): boolean {
-  const isDecided = (one: Formula) =>
-    one.kind !== 'always eventually' &&
-    !shortestPath(graph, startsOf(graph, one), state => !one.goal(state), { state: graph.open })
+  const isDecided = (one: Formula) => {
+    if (one.kind === 'always eventually') return false
+    const { without, starts } = obligationsOf(graph, one)
+    return !shortestPath(graph, starts, without, { state: graph.open })
+  }
   if (formulas.every(isDecided)) return true
   const condition = (state: number) =>
     formulas.some(one => (one.kind === 'leadsTo' ? one.condition(state) : state === 0))
@@ -54,32 +58,25 @@ export function isTested(graph: Graph, formulas: readonly Formula[]): boolean {
   return violation(graph, { kind: 'leadsTo', condition, goal: () => false }) !== undefined
 }
 
-/** The states in which the goal is due but does not hold. */
-function startsOf(graph: Graph, formula: Formula): number[] {
-  if (formula.kind === 'eventually') return formula.goal(0) ? [] : [0]
-  const found: number[] = []
-  for (let state = 0; state < graph.size; state++) {
-    const due = formula.kind === 'always eventually' || formula.condition(state)
-    if (due && !formula.goal(state)) found.push(state)
-  }
-  return found
+/** The states in which the goal does not hold, and those of them in which it is due. */
+function obligationsOf(graph: Graph, formula: Formula): { readonly without: Region; readonly starts: Int32Array } {
+  const without = regionOf(graph, state => !formula.goal(state))
+  const size = formula.kind === 'eventually' ? 1 : graph.size
+  const starts = new IntList(size)
+  for (let state = 0; state < size; state++)
+    if (without[state] === 1 && (formula.kind !== 'leadsTo' || formula.condition(state))) starts.push(state)
+  return { without, starts: starts.values }
+}
+
+function hasEnd(graph: Graph): boolean {
+  for (let state = 0; state < graph.size; state++) if (isEnd(graph, state)) return true
+  return false
 }
 
 function isEnd(graph: Graph, state: number): boolean {
-  return !graph.open(state) && graph.first(state) === graph.first(state + 1)
+  return graph.first[state] === graph.first[state + 1] && !graph.open(state)
 }
 
-export function stemTo(graph: Graph, state: number): number[] | undefined {
-  return shortestPath(graph, [0], () => true, { state: one => one === state })
-}
-
-/** The source state of an edge, by binary search: edges are numbered in the order of their sources. */
-export function sourceOf(graph: Graph, edge: number): number {
-  let [low, high] = [0, graph.size - 1]
-  while (low < high) {
-    const middle = (low + high + 1) >> 1
-    if (graph.first(middle) <= edge) low = middle
-    else high = middle - 1
-  }
-  return low
+export function stemTo(graph: Graph, state: number): readonly number[] | undefined {
+  return shortestPath(graph, [0], undefined, { state: one => one === state })?.edges
 }

@@ -1,10 +1,10 @@
-import { whyAwaits } from '../../core/stack.ts'
+import { whyCheckerOnly } from '../../core/stack.ts'
 import type { ClosedModel } from './closed.ts'
 
 /** Why the nodes of a model cannot run outside the model checker, on real or simulated hosts. */
 export function whyNotRun({ initial, nodes }: Pick<ClosedModel, 'initial' | 'nodes'>): string[] {
-  const awaits = new Set(nodes.flatMap(one => whyAwaits(one.stack) ?? []))
-  return [...(initial ? ['`initially` works only in the model checker: use settings or `on start`'] : []), ...awaits]
+  const reasons = new Set(nodes.flatMap(one => whyCheckerOnly(one.stack) ?? []))
+  return [...(initial ? ['`initially` works only in the model checker: use settings or `on start`'] : []), ...reasons]
 }
 
 /** Why the properties of a model cannot be checked in simulated time. */

@@ -1,6 +1,6 @@
 import { type AnyMachine, Breach, type Input, type Named, type NodeId } from '../../core/machine.ts'
 import type { RecordShape } from '../../core/shape.ts'
-import { type Node, whyAwaits } from '../../core/stack.ts'
+import { awaits, type Node } from '../../core/stack.ts'
 import { type List, rec, type Value } from '../../core/value.ts'
 import { type StateRead, stateReadBy } from '../../lang/forms.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
@@ -104,7 +104,7 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
         conditions: initially.flatMap(({ where }) => (where ? [property({ name: 'initially', ...where })] : [])),
       },
     }),
-    ...(nodes.some(one => whyAwaits(one.stack)) && { awaits: true }),
+    ...(nodes.some(one => awaits(one.stack)) && { awaits: true }),
     properties: [
       ...model.properties.map(one => ({
         ...property(one),

@@ -39,6 +39,10 @@ export function difference(before: unknown, after: unknown, name = ''): string[]
       return difference(before.get(one), after.get(one), at)
     })
   }
+  if (before instanceof List && after instanceof List) {
+    const items = listDifference(before.items, after.items, name)
+    if (items) return items
+  }
   const records = isRecord(before) && isRecord(after) && before.kind === after.kind
   if (records) {
     return Object.keys(after).flatMap(field =>
@@ -46,6 +50,23 @@ export function difference(before: unknown, after: unknown, name = ''): string[]
     )
   }
   return [`${name}: ${show(before)} → ${show(after)}`]
+}
+
+/** Names the items that changed, or those added and removed at the ends. Returns `undefined` if the whole lists say it better. */
+function listDifference(before: readonly unknown[], after: readonly unknown[], name: string): string[] | undefined {
+  const changed = before.length === after.length ? after.flatMap((item, i) => (same(before[i], item) ? [] : [i])) : []
+  const byItem = () => changed.flatMap(i => difference(before[i], after[i], `${name}[${i}]`))
+  if (changed.length === 1 && after.length > 1) return byItem()
+  const overlaps = (kept: number, from: number) => after.slice(0, kept).every((item, i) => same(before[from + i], item))
+  const shortened = after.length > 0 && after.length < before.length && overlaps(after.length, 0)
+  if (shortened) return before.slice(after.length).map((_, i) => `${name}[${after.length + i}]: removed`)
+  if (before.length > 0 && after.length > before.length && overlaps(before.length, 0))
+    return after.slice(before.length).map((item, i) => `${name}[${before.length + i}]: now ${show(item)}`)
+  const gone = before.length - after.length
+  if (after.length > 0 && gone > 0 && overlaps(after.length, gone))
+    return [`${name}: − ${before.slice(0, gone).map(show).join(' − ')} at the front`]
+  const isLong = after.some(item => typeof item === 'object' && item !== null)
+  return changed.length > 0 && (isLong || 2 * changed.length <= after.length) ? byItem() : undefined
 }
 
 function isRecord(value: unknown): value is Record<string, unknown> {

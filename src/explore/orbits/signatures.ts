@@ -2,7 +2,7 @@ import type { AnyMachine, MachineState, NodeId } from '../../core/machine.ts'
 import type { Field, Shape } from '../../core/shape.ts'
 import { key, type List, type Rec, type SortedMap, type SortedSet, type Value } from '../../core/value.ts'
 import { containsNodeIds } from '../../lang/asymmetry.ts'
-import { sketched } from '../reduce/renaming.ts'
+import { sketched } from './sketch-text.ts'
 
 /** Receives one fact that a state holds about a node. The fact names no node, unless its value fails `isSeparable`. */
 type VisitFact = (node: NodeId, fact: string) => void

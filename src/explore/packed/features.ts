@@ -1,3 +1,4 @@
+import { chooses } from '../../core/stack.ts'
 import { checksDeadlock, readsInFlight } from '../model/checker-only.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { hasOnlyJointLimit } from '../state/budgets.ts'
@@ -54,6 +55,8 @@ export function hasKernel(model: ClosedModel): boolean {
   const { world, schedule } = model
   // Properties cannot read message bits, and kernels do not expand a state while they check it.
   if (checksDeadlock(model) || (world.transport === 'soup' && readsInFlight(model))) return false
+  // An entry of the step cache has one result.
+  if (model.nodes.some(one => chooses(one.stack))) return false
   // Kernels do not count faults that have no budget of their own.
   if (hasOnlyJointLimit(world)) return false
   const { pauses, crashes, reboots, restarts, partitions, cuts } = world.faults

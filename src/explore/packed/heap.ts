@@ -226,3 +226,11 @@ export class HeapFull extends Error {
     super('the search is out of memory')
   }
 }
+
+/** Counts the buffered successors of each owner. */
+export function sharesOf(words: Int32Array, workers: number): number[] {
+  const all = Array.from({ length: workers }, (_, i) => i)
+  const part = (worker: number, owner: number) =>
+    (words[privateSlots(worker).ends + owner] as number) - listAt(words, worker, owner)
+  return all.map(owner => all.reduce((sum, worker) => sum + part(worker, owner), 0))
+}

@@ -26,10 +26,12 @@ export class Ample {
   readonly #parts: Parts
   readonly #judges: readonly PropertyEvaluator[]
   readonly #model: TModel
-  /** Whether the clauses of the world allow the reduction at all. */
-  readonly #possible: boolean
+  /** Why the model allows no reduction in any state, if that is evident. */
+  readonly obstacle: string | undefined
   /** By node and local state, a bit mask of the nodes to which it may still send. */
   readonly #mayReach: (number | undefined)[][]
+  /** The same by node, machine and phase, since the analysis reads no more of a local state. */
+  readonly #byPhase = new Map<string, number>()
   readonly #faultFree: (boolean | undefined)[] = []
 
   constructor(parts: Parts, model: TModel, judges: readonly PropertyEvaluator[]) {
@@ -37,13 +39,23 @@ export class Ample {
     this.#model = model
     this.#judges = judges
     const { world, nodes } = parts.model
-    this.#possible = nodes.length <= 30 && Object.values(independentUnder).every(allows => allows(world))
+    const clause = Object.entries(independentUnder).find(([, allows]) => !allows(world))?.[0]
+    if (nodes.length === 1 || nodes.length > 30) this.obstacle = 'it needs 2 to 30 nodes'
+    else if (clause)
+      this.obstacle = `\`${clauseOf(clause, world)}\` makes the steps of different nodes depend on each other`
     this.#mayReach = parts.locals.map(() => [])
+  }
+
+  /** A quick test that fails in most states without a candidate. */
+  mayReduce(state: Int32Array): boolean {
+    if (this.obstacle !== undefined || !this.#isFaultFree(state)) return false
+    for (let node = 0; node < this.#parts.n; node++) if (!this.#isReached(state, node)) return true
+    return false
   }
 
   /** The nodes whose actions satisfy all conditions but the cycle proviso, those with the fewest actions first. */
   candidates(state: Int32Array, enabled: readonly Enabled[]): number[] {
-    if (!this.#possible || !this.#isFaultFree(state)) return []
+    if (!this.mayReduce(state)) return []
     const { n } = this.#parts
     const found: { node: number; count: number }[] = []
     for (let node = 0; node < n; node++) {
@@ -63,7 +75,7 @@ export class Ample {
   /** Whether all nodes are up and connected, and no fault remains. */
   #isFaultFree(state: Int32Array): boolean {
     const { locals, surroundingsAt } = this.#parts
-    for (const [i, local] of locals.entries()) if (!local.states.at(state[i] as number).up) return false
+    for (let i = 0; i < locals.length; i++) if (!(locals[i] as Locals).states.at(state[i] as number).up) return false
     const s = state[surroundingsAt] as number
     this.#faultFree[s] ??= this.#isFaultFreeIn(s)
     return this.#faultFree[s] as boolean
@@ -82,10 +94,10 @@ export class Ample {
   /** Whether another node may ever send this one a message that it handles. */
   #isReached(state: Int32Array, node: number): boolean {
     const { locals } = this.#parts
-    for (const [i, local] of locals.entries()) {
+    for (let i = 0; i < locals.length; i++) {
       if (i === node) continue
       const id = state[i] as number
-      const known = this.#mayReach[i]?.[id] ?? this.#reaches(i, local, id)
+      const known = this.#mayReach[i]?.[id] ?? this.#reaches(i, locals[i] as Locals, id)
       if (((known >>> node) & 1) === 1) return true
     }
     return false
@@ -97,7 +109,10 @@ export class Ample {
     let bits = 0
     for (const [m, machine] of (group?.stack.machines ?? []).entries()) {
       const config = locals.node.contexts[m]?.config as Record<string, Value>
-      bits |= this.#receivers(maySend(machine, config, state[m]?.phase))
+      const phase = state[m]?.phase
+      const name = `${i} ${m} ${phase}`
+      if (!this.#byPhase.has(name)) this.#byPhase.set(name, this.#receivers(maySend(machine, config, phase)))
+      bits |= this.#byPhase.get(name) as number
     }
     ;(this.#mayReach[i] as number[])[id] = bits
     return bits
@@ -141,7 +156,7 @@ export class Ample {
 const independentUnder: Readonly<Record<keyof TWorld, (world: TWorld) => boolean>> = {
   // A soup merges equal messages, so sending one and consuming one depend on each other.
   transport: ({ transport, duplicating }) =>
-    ['none', 'datagram', 'stream'].includes(transport) ||
+    ['none', 'datagram', 'fifo', 'stream'].includes(transport) ||
     (transport === 'soup' && duplicating === Number.POSITIVE_INFINITY),
   timersEarly: world => world.timersEarly === Number.POSITIVE_INFINITY,
   schedule: world => world.schedule.length === 0,
@@ -157,6 +172,12 @@ const independentUnder: Readonly<Record<keyof TWorld, (world: TWorld) => boolean
   operators: () => true,
   notice: () => true,
   initially: () => true,
+}
+
+/** The keywords of a clause, by its name in `TWorld`. */
+function clauseOf(name: string, { transport }: TWorld): string {
+  if (name === 'transport') return transport === 'views' ? transport : `links ${transport}`
+  return name === 'timersEarly' ? 'timers early' : name
 }
 
 /** The kinds of action that are a node's own; with no faults left there are no others. */

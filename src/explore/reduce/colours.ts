@@ -1,161 +1,161 @@
-import type { AnyMachine } from '../../core/machine.ts'
 import { armed } from '../../core/stack.ts'
 import type { Value } from '../../core/value.ts'
-import type { Local, Locals } from '../state/locals.ts'
+import type { Inboxes } from '../state/inbox.ts'
+import type { Locals } from '../state/locals.ts'
 import type { Parts } from '../state/parts.ts'
-import type { OpenRing } from '../state/surroundings.ts'
 import { mix } from '../tables/packing.ts'
-import { getOrCompute, Interner, PairTable } from '../tables/pairs.ts'
+import { Rows } from '../tables/rows.ts'
 import type { MessageShapes } from './message-shapes.ts'
-import { type Sketch, sketched, sketchedRec, sketchedState } from './renaming.ts'
+import { type Label, Sketches } from './sketches.ts'
 
 /**
  * Colour refinement: hashes each node's state and the references to it into a colour that does not depend on node ids. Nodes that a
- * permutation maps to each other get the same colour.
+ * permutation maps to each other get the same colour. A collision of hashes only costs time.
  */
 export class Colours {
   readonly #parts: Parts
-  readonly #classOf: readonly number[]
-  readonly #texts = new Interner<true>()
-  /** By node, the cached colours of its local states and of its inboxes, each relative to one other node. */
-  readonly #localColours: readonly PairTable[]
-  readonly #inboxColours: readonly PairTable[]
-  readonly #worldColours = new PairTable()
-  readonly #monitorColours = new PairTable()
   readonly #shapes: MessageShapes
-  readonly #colours: Int32Array
-  readonly #mixed: Int32Array
+  readonly #sketches = new Sketches()
+  /** By node, its symmetry class or -1. */
+  readonly #classOf: Int32Array
+  /** By position in a state vector: for each id, its hash in which one node is distinguished, or in the last column none. */
+  readonly #hashes: readonly Rows[]
+  /** The same by node, for its inputs. */
+  readonly #inputs: readonly Rows[]
+  readonly #refined: Int32Array
 
-  /** `classOf` gives each node's symmetry class, or -1. */
-  constructor(parts: Parts, classOf: readonly number[], shapes: MessageShapes) {
+  constructor(parts: Parts, classes: readonly (readonly number[])[], shapes: MessageShapes) {
+    const { n, width } = parts
     this.#parts = parts
-    this.#classOf = classOf
     this.#shapes = shapes
-    this.#localColours = parts.locals.map(() => new PairTable())
-    this.#inboxColours = parts.locals.map(() => new PairTable())
-    this.#colours = new Int32Array(parts.n)
-    this.#mixed = new Int32Array(parts.n)
+    this.#classOf = Int32Array.from({ length: n }, (_, node) => classes.findIndex(one => one.includes(node)))
+    this.#hashes = Array.from({ length: width }, () => new Rows(n + 1))
+    this.#inputs = parts.locals.map(() => new Rows(n + 1))
+    this.#refined = new Int32Array(n)
   }
 
-  /** The colour of each node; overwritten by the next call. */
-  of(state: Int32Array): Int32Array {
-    const { n } = this.#parts
-    const [colours, mixed] = [this.#colours, this.#mixed]
-    for (let i = 0; i < n; i++)
-      colours[i] = mix(
-        mix(this.#localColour(i, state[i] as number, n), this.#inboxColour(i, state, n)),
-        mix(this.#contextColour(state, i), (this.#classOf[i] as number) + 1),
-      )
-    // Two rounds of refinement: each mixes in a node's relation to every other node with that node's current colour.
-    for (let round = 0; round < 2; round++) {
-      for (let i = 0; i < n; i++) {
-        let sum = colours[i] as number
-        if ((this.#classOf[i] as number) >= 0)
-          for (let j = 0; j < n; j++) {
-            if (i === j) continue
-            const mutual = mix(this.#references(j, i, state), this.#references(i, j, state))
-            sum = (sum + mix(mix(mutual, this.#link(state, i, j)), colours[j] as number)) | 0
-          }
-        mixed[i] = sum
+  get bytes(): number {
+    return [...this.#hashes, ...this.#inputs].reduce((sum, one) => sum + one.bytes, 0)
+  }
+
+  /** Colours each node by its own state and inbox, and by its place in the monitors and the surroundings. */
+  initial(state: Int32Array, colours: Int32Array): void {
+    const { n, monitorAt, surroundingsAt } = this.#parts
+    for (let node = 0; node < n; node++) {
+      const monitors = this.#hash(monitorAt, state[monitorAt] as number, node)
+      const surroundings = this.#hash(surroundingsAt, state[surroundingsAt] as number, node)
+      colours[node] = (this.#references(state, node, n) + monitors + surroundings) | 0
+    }
+  }
+
+  /** Mixes into each node's colour its relation to every other node, with that node's colour. */
+  refine(state: Int32Array, colours: Int32Array): void {
+    const { n, world, surroundingsAt } = this.#parts
+    const refined = this.#refined
+    for (let node = 0; node < n; node++) refined[node] = mix(colours[node] as number, 0)
+    for (let from = 0; from < n; from++)
+      for (let to = 0; to < n; to++) {
+        if (from === to) continue
+        const edge =
+          this.#references(state, from, to) + (world.reaches(state[surroundingsAt] as number, from, to) ? 1 : 0)
+        refined[from] = (refined[from] as number) + mix(edge | 0, colours[to] as number)
+        refined[to] = (refined[to] as number) + mix(colours[from] as number, edge | 0)
       }
-      for (let i = 0; i < n; i++) colours[i] = mix(mixed[i] as number, round)
+    for (let node = 0; node < n; node++) colours[node] = refined[node] as number
+  }
+
+  /** The hash of the local state and the inbox of a node, in which the node `that` is distinguished. */
+  #references(state: Int32Array, node: number, that: number): number {
+    const { inboxAt, monitorAt } = this.#parts
+    const local = this.#hash(node, state[node] as number, that)
+    return inboxAt === monitorAt
+      ? local
+      : (local + this.#hash(inboxAt + node, state[inboxAt + node] as number, that)) | 0
+  }
+
+  #hash(at: number, id: number, that: number): number {
+    return (this.#hashes[at] as Rows).get(id, that) || this.#learn(at, id, that)
+  }
+
+  #learn(at: number, id: number, that: number): number {
+    const { inboxAt, monitorAt } = this.#parts
+    let hash: number
+    if (at < inboxAt) hash = this.#local(at, id, this.#labelOf(at, that))
+    else if (at < monitorAt) hash = this.#inbox(at - inboxAt, id, that)
+    else hash = at === monitorAt ? this.#monitors(id, this.#labelOf(-1, that)) : this.#surroundings(id, that)
+    this.#hashes[at]?.set(id, that, hash || 1)
+    return hash || 1
+  }
+
+  #local(node: number, id: number, label: Label): number {
+    const { states, node: own } = this.#parts.locals[node] as Locals
+    const { up, leaves, state, left } = states.at(id)
+    const { machines } = own.stack
+    // The node's own label in another's eyes tells its class, or its id if it has none.
+    let hash = mix(this.#labelOf(-1, -1)(own.self), Number(up) + 2 * Number(leaves))
+    for (const [m, machine] of machines.entries())
+      hash = mix(hash, this.#sketches.state(machine, state[m] as never, label))
+    for (const [k, { machine, timer }] of armed(left.length === 0 ? [] : state).entries()) {
+      const remaining = mix(left[2 * k] as number, left[2 * k + 1] as number)
+      hash = (hash + mix(this.#sketches.timer(machines[machine] as never, timer, label), remaining)) | 0
     }
-    return colours
+    return hash
   }
 
-  /** The colour of a local state in which only the node itself and node `of` (none if that is `n`) are distinguished. */
-  #localColour(i: number, local: number, of: number): number {
-    return getOrCompute(this.#localColours[i] as PairTable, local, of, () => {
-      const locals = this.#parts.locals[i] as Locals
-      const one = locals.states.at(local)
-      const as = this.#sketch(i, of)
-      const { machines } = locals.node.stack
-      const states = machines.map((machine, m) => sketchedState(machine, one.state[m] as never, as))
-      return this.#id(`${one.up} ${one.leaves} ${states.join('|')} ${this.#clocks(one, machines, as)}`)
-    })
+  #inbox(node: number, id: number, that: number): number {
+    const inbox = this.#parts.inboxes[node] as Inboxes
+    let hash = 0
+    for (const letter of inbox.contents(id))
+      hash = (hash + mix(this.#input(node, inbox.input(letter), that), inbox.rest(letter))) | 0
+    return hash
   }
 
-  /** The colour of the references to node `j` in the local state and the inbox of node `i`. */
-  #references(i: number, j: number, state: Int32Array): number {
-    return mix(this.#localColour(i, state[i] as number, j), this.#inboxColour(i, state, j))
+  #input(node: number, id: number, that: number): number {
+    const known = (this.#inputs[node] as Rows).get(id, that)
+    if (known !== 0) return known
+    const locals = this.#parts.locals[node] as Locals
+    const { input } = locals.inputs.at(id)
+    const label = this.#labelOf(node, that)
+    const body =
+      input.kind === 'message' ? this.#sketches.record(this.#shapes.fieldsOf(input.message), input.message, label) : 0
+    const hash = mix(label(locals.sender(id)), body) || 1
+    this.#inputs[node]?.set(id, that, hash)
+    return hash
   }
 
-  #clocks({ state, left }: Local, machines: readonly AnyMachine[], as: Sketch): string {
-    if (left.length === 0) return ''
-    const timers = armed(state).map(({ machine, timer }, k) => {
-      const fields = machines[machine]?.timers.find(one => one.name === timer.kind)?.fields ?? []
-      return `${machine} ${sketchedRec(fields, timer, as)} ${left[2 * k]} ${left[2 * k + 1]}`
-    })
-    return timers.sort().join()
+  #monitors(id: number, label: Label): number {
+    const { monitors, model } = this.#parts
+    const states = monitors.at(id)
+    return model.monitors.reduce(
+      (hash, one, k) => mix(hash, this.#sketches.state(one.machine, states[k] as never, label)),
+      0,
+    )
   }
 
-  #inboxColour(i: number, state: Int32Array, of: number): number {
-    const { inboxes, inboxAt, locals } = this.#parts
-    const inbox = inboxes[i]
-    if (!inbox) return 0
-    const id = state[inboxAt + i] as number
-    return getOrCompute(this.#inboxColours[i] as PairTable, id, of, () => {
-      const local = locals[i] as Locals
-      const as = this.#sketch(i, of)
-      const texts = inbox.contents(id).map(letter => {
-        const input = inbox.input(letter)
-        const one = local.inputs.at(input).input
-        const content =
-          one.kind === 'message' ? sketchedRec(this.#shapes.fieldsOf(one.message), one.message, as) : one.kind
-        return `${as(local.sender(input))} ${content} ${inbox.rest(letter)}`
-      })
-      return this.#id(texts.sort().join())
-    })
+  #surroundings(id: number, node: number): number {
+    const { n, world } = this.#parts
+    const { blocks, cuts, paused, open } = world.at(id)
+    const ring = open.find(one => one.members.includes(node))
+    const k = ring?.members.indexOf(node) ?? 0
+    const pending = (ring?.pending[k] ?? []) as readonly Value[]
+    return [
+      blocks.filter(one => one === blocks[node]).length,
+      cuts.filter(link => Math.floor(link / n) === node).length,
+      cuts.filter(link => link % n === node).length,
+      Number(paused.includes(node)),
+      ...(ring ? [ring.members.length, Number(ring.there[k]), Number(ring.mute[k])] : []),
+      ...pending.map(value => this.#sketches.value(this.#shapes.payload, value, this.#labelOf(node, -1))),
+    ].reduce((hash, one) => mix(hash, one))
   }
 
-  /** The colour of the references to a node in the surroundings and the monitors. */
-  #contextColour(state: Int32Array, i: number): number {
-    const { world, surroundingsAt, monitorAt, monitors, model, n } = this.#parts
-    const s = state[surroundingsAt] as number
-    const around = getOrCompute(this.#worldColours, s, i, () => {
-      const { blocks, cuts, paused, open } = world.at(s)
-      const size = blocks.filter(one => one === blocks[i]).length
-      const out = cuts.filter(link => Math.floor(link / n) === i).length
-      const rings = open.map(ring => this.#ringText(ring, i)).sort()
-      return this.#id(`w${size} ${out} ${cuts.filter(link => link % n === i).length} ${paused.includes(i)} ${rings}`)
-    })
-    if (model.monitors.length === 0) return around
-    const m = state[monitorAt] as number
-    const content = getOrCompute(this.#monitorColours, m, i, () => {
-      const as = this.#sketch(-1, i)
-      const states = monitors.at(m)
-      return this.#id(model.monitors.map((one, k) => sketchedState(one.machine, states[k] as never, as)).join('|'))
-    })
-    return mix(around, content)
-  }
-
-  /** A text of an open ring in which only node `i` is distinguished. */
-  #ringText({ members, there, pending, mute }: OpenRing, i: number): string {
-    const as = this.#sketch(-1, i)
-    const texts = members.map((one, k) => {
-      const content = (pending[k] as readonly Value[]).map(value => sketched(this.#shapes.payload, value, as))
-      return `${as(one + 1)} ${there[k]} ${mute[k]} ${content}`
-    })
-    return texts.sort().join(';')
-  }
-
-  #link(state: Int32Array, i: number, j: number): number {
-    const { world, surroundingsAt } = this.#parts
-    const s = state[surroundingsAt] as number
-    return (world.reaches(s, i, j) ? 1 : 0) + (world.reaches(s, j, i) ? 2 : 0)
-  }
-
-  /** Writes `self` and `of` as fixed labels, other symmetric nodes as their class, and the remaining nodes as their id. */
-  #sketch(self: number, of: number): Sketch {
+  /** Gives `self` and `that` labels of their own, other symmetric nodes that of their class, and the remaining nodes their id. */
+  #labelOf(self: number, that: number): Label {
+    const { n } = this.#parts
     return id => {
-      const i = id - 1
-      if (i === self) return 'self'
-      if (i === of) return 'that'
-      return (this.#classOf[i] ?? -1) < 0 ? String(id) : `c${this.#classOf[i]}`
+      const node = id - 1
+      if (node < 0 || node >= n) return id
+      if (node === self || node === that) return node === self ? -1 : -2
+      return (this.#classOf[node] as number) < 0 ? id : -3 - (this.#classOf[node] as number)
     }
-  }
-
-  #id(text: string): number {
-    return this.#texts.id(text, () => true)
   }
 }

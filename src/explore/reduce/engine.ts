@@ -4,6 +4,7 @@ import type { CheckedProperty } from '../packed/property-tables.ts'
 import type { SearchListener } from '../packed/rounds.ts'
 import type { PropertyValue } from '../state/property-evaluator.ts'
 import { hashOf, Store } from '../tables/store.ts'
+import type { Visit } from '../world/actions.ts'
 import type { Space } from '../world/space.ts'
 import { Ample, type Enabled } from './ample.ts'
 import { Symmetry } from './symmetry.ts'
@@ -43,7 +44,9 @@ export class TupleEngine {
   readonly #ample: Ample | undefined
   readonly #closed = new Set<number>()
   readonly #ended = new Set<number>()
+  /** The state that is being expanded, and its index. */
   readonly #state: Int32Array
+  #parent = 0
 
   constructor(
     space: Space,
@@ -77,7 +80,7 @@ export class TupleEngine {
     return this.#store.count
   }
   get bytes(): number {
-    return this.#store.bytes
+    return this.#store.usedBytes + (this.#symmetry?.bytes ?? 0)
   }
 
   begin(): void {
@@ -98,8 +101,10 @@ export class TupleEngine {
   judge(from: number, to: number): void {
     for (let index = from; index < to; index++) {
       const state = this.#store.read(index, this.#state)
-      for (const [q, { judge, wanted }] of this.#checked.entries())
+      for (let q = 0; q < this.#checked.length; q++) {
+        const { judge, wanted } = this.#checked[q] as CheckedProperty
         if (!this.#closed.has(q) && judge.ruling(state) !== wanted) this.#listener.judged(q, index)
+      }
     }
   }
 
@@ -131,18 +136,25 @@ export class TupleEngine {
   }
 
   #expandAll(parent: number): void {
-    const state = this.#store.read(parent, this.#state)
-    this.#space.expand(state, (_kind, _node, _arg, outcome) => {
-      this.generated++
-      for (const one of this.#space.parts.monitors.take()) this.#listener.failed(parent, one.property, one.text)
-      if (outcome?.breach !== undefined || outcome?.unhandled) this.#listener.stopped(parent, outcome)
-      else this.#add(this.#space.next, parent)
-    })
+    this.#parent = parent
+    this.#space.expand(this.#store.read(parent, this.#state), this.#visit)
+  }
+
+  readonly #visit: Visit = (_kind, _node, _arg, outcome) => {
+    this.generated++
+    const failures = this.#space.parts.monitors.take()
+    if (failures.length > 0) for (const one of failures) this.#listener.failed(this.#parent, one.property, one.text)
+    if (outcome?.breach !== undefined || outcome?.unhandled) this.#listener.stopped(this.#parent, outcome)
+    else this.#add(this.#space.next, this.#parent)
   }
 
   /** Expands only an ample set, if one satisfies the cycle proviso, and otherwise all actions. */
   #expandAmple(parent: number, ample: Ample): void {
     const state = this.#store.read(parent, this.#state)
+    if (!ample.mayReduce(state)) {
+      this.#expandAll(parent)
+      return
+    }
     const enabled: Enabled[] = []
     this.#space.expand(state, (kind, node, _arg, outcome) => {
       const failures = this.#space.parts.monitors.take()

@@ -2,7 +2,7 @@ import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import { key } from '../../core/value.ts'
 import type { Asymmetry } from '../../lang/asymmetry.ts'
 import { SymmetryAnalysis } from '../../lang/symmetry.ts'
-import type { TModel } from '../../lang/typed.ts'
+import { keepsOrder, type TModel } from '../../lang/typed.ts'
 import { findAsymmetries, sharedConfig } from '../model/asymmetries.ts'
 import { readsInFlight } from '../model/checker-only.ts'
 import type { ClosedModel } from '../model/closed.ts'
@@ -43,7 +43,7 @@ function inViews(model: TModel, closed: ClosedModel, classes: Exchangeable['clas
 
 function asymmetries(model: TModel, closed: ClosedModel, classes: Exchangeable['classes']): readonly Asymmetry[] {
   const moved = new Set(classes.flat().map(i => closed.nodes[i]?.self))
-  const alike = new SymmetryAnalysis(id => !moved.has(id as NodeId), model.world.transport === 'stream')
+  const alike = new SymmetryAnalysis(id => !moved.has(id as NodeId), keepsOrder(model.world.transport))
   const analysed = new Set<string>()
   for (const i of closed.nodes.keys()) {
     const group = model.groups.find(one => i + 1 >= one.first && i + 1 < one.first + one.count)

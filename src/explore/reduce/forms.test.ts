@@ -5,7 +5,7 @@ import { partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
 import { reached } from '../../lang/reads-state.ts'
 import type { TExpr, TMachine, TModel } from '../../lang/typed.ts'
 import { seed, thorough } from '../../testing/random.ts'
-import { explicit } from '../live/explicit.ts'
+import { GraphRecorder } from '../live/explicit.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { noLimits, type Report } from '../results/report.ts'
 import { defaultSearchOptions, explore, type SearchOptions } from '../search/search.ts'
@@ -31,10 +31,12 @@ const outcomeOf = ({ verdict, findings, vacuous }: Report) => ({
 
 /** All reachable states, whatever the properties and bounds say. */
 function statesOf(space: Space): Int32Array[] {
-  const building = explicit(space, [])
+  space.begin()
+  const recorder = new GraphRecorder(space)
+  const building = recorder.complete([])
   let step = building.next()
   while (!step.done) step = building.next()
-  return Array.from({ length: step.value.size }, (_, index) => step.value.state(index))
+  return Array.from({ length: step.value.size }, (_, index) => recorder.state(index).slice())
 }
 
 /** A value that is cached by what a condition reads equals the one that is computed from the whole state. */
@@ -99,9 +101,9 @@ describe('the random models lack no form of expression', () => {
   ]
 
   test('that a property may have', () =>
-    expect(missingIn(model => model.properties.map(one => one.condition))).toEqual(['left']))
+    expect(missingIn(model => model.properties.map(one => one.condition))).toEqual(['left', 'builtin oneOf']))
   test('that a bound may have', () =>
-    expect(missingIn(model => model.bounds.map(one => one.condition))).toEqual(['left']))
+    expect(missingIn(model => model.bounds.map(one => one.condition))).toEqual(['left', 'builtin oneOf']))
   test('that a monitor may have', () =>
     expect(missingIn(model => inHandlers(model.monitors))).toEqual([
       'config',
@@ -110,6 +112,7 @@ describe('the random models lack no form of expression', () => {
       'armed',
       'left',
       ...ofModels,
+      'builtin oneOf',
     ]))
   test('that a machine may have', () =>
     expect(missingIn(model => inHandlers(model.groups.flatMap(one => one.stack.machines)))).toEqual(ofModels))

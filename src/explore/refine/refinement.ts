@@ -2,7 +2,7 @@ import type { ClosedModel, ClosedProperty } from '../model/closed.ts'
 import { show } from '../model/difference.ts'
 import type { Mapped } from '../results/mapped.ts'
 import { replay } from '../results/path.ts'
-import type { Conclusion, Finding } from '../results/report.ts'
+import type { Conclusion, Finding, Phase } from '../results/report.ts'
 import { Interner, PairTable } from '../tables/pairs.ts'
 import { Space } from '../world/space.ts'
 import { CandidateSets } from './candidates.ts'
@@ -20,7 +20,7 @@ export function* refined<Progress>(
   safe: Conclusion,
   wanted: readonly string[],
   limit: (bytes: number) => string | undefined,
-  progress: () => Progress,
+  progress: (phase: Phase) => Progress,
 ): Generator<Progress, Conclusion> {
   if (safe.limit !== undefined) return safe
   const findings = [...safe.findings]
@@ -34,7 +34,7 @@ export function* refined<Progress>(
     for (; !step.done; step = search.next()) {
       const met = limit(check.bytes)
       if (met !== undefined) return concluded(safe, findings, met)
-      yield progress()
+      yield progress({ name: 'refinement', bytes: check.bytes })
     }
     if (step.value) findings.push(step.value)
     else undecided ??= check.undecided

@@ -102,13 +102,14 @@ function find(
     const action = choices++
     const failed = space.parts.monitors.take().map(one => one.property)
     if (taken || !wanted({ action, next: space.next, outcome, failed })) return
-    const { why, breach } = outcome ?? {}
+    const { chosen, why, breach } = outcome ?? {}
     taken = {
       action,
       kind,
       node,
       arg,
       next: space.next.slice(),
+      ...(chosen !== undefined && { chosen }),
       ...(why !== undefined && { why }),
       ...(breach !== undefined && { breach }),
     }
@@ -130,4 +131,13 @@ export function stepReport(parts: Parts, before: Int32Array, taken: Taken): Step
 
 function equal(a: Int32Array, b: Int32Array): boolean {
   return a.every((value, i) => value === b[i])
+}
+
+/** A violation whose path has not been built yet. */
+export interface Found {
+  readonly property: string
+  readonly text: string
+  /** The violating state or, with `last`, the source state of the violating action. */
+  readonly index: number
+  readonly last?: LastAction
 }

@@ -8,6 +8,8 @@ export interface Limits {
   readonly depth: number
   /** The limit on the search's estimate of its memory. */
   readonly bytes: number
+  /** Whether the real memory has reached that limit, or will once `more` bytes are allocated. */
+  readonly full?: (more: number) => boolean
   /** The limit on the work of the `orbits` search, in machine-independent units: some 50,000 per second of CPU. */
   readonly work?: number
   /** Polled during the search, which ends if it returns the name of a limit. Callers use it for timeouts and interrupts. */
@@ -63,6 +65,8 @@ export interface Report {
   readonly neverTaken: readonly { readonly machine: string; readonly input: string }[]
   /** For an incomplete search: the limit that was reached. */
   readonly limit?: string
+  /** The phase in which it was reached, unless that was the search itself. */
+  readonly phase?: string
   /** For an incomplete search: the `sometimes` properties that had not held yet. */
   readonly unseen?: readonly string[]
   readonly grew?: readonly { readonly what: string; readonly size: number }[]
@@ -74,13 +78,15 @@ export interface Report {
   readonly work?: number
   /** With partial-order reduction: the number of states in which only an ample set was expanded. */
   readonly reduced?: number
+  /** Why a requested partial-order reduction was not applied. */
+  readonly whyUnreduced?: string
   /** By machine. */
   readonly coverage: Readonly<Record<string, SiteCounts>>
 }
 
 /** How a search ended. */
 export type Conclusion = Pick<Report, 'verdict' | 'findings' | 'vacuous'> &
-  Partial<Pick<Report, 'neverTrue' | 'limit' | 'unseen' | 'grew' | 'growing'>>
+  Partial<Pick<Report, 'neverTrue' | 'limit' | 'phase' | 'unseen' | 'grew' | 'growing'>>
 
 /** A search that is saved to be resumed later. */
 export interface SavedSearch {
@@ -89,7 +95,18 @@ export interface SavedSearch {
   readonly log: Int32Array
 }
 
+/** A pass that follows the search for invariants. */
+export interface Phase {
+  readonly name: string
+  /** The number of states that it has handled, if it goes through them one by one. */
+  readonly states?: number
+  /** The memory that it needs beyond that of the search. */
+  readonly bytes: number
+}
+
 export interface Progress {
+  /** Absent during the search itself. */
+  readonly phase?: Phase
   /** For a breadth-first search: returns the data that another process needs to resume from here. */
   readonly save?: () => SavedSearch
   readonly growing?: () => readonly Growth[]

@@ -11,7 +11,11 @@ import type { Taken } from '../world/taken.ts'
 import { advancesOf } from '../world/ticks.ts'
 
 /** Describes an action for a counterexample. */
-export function textOf(parts: Parts, before: Int32Array, { kind, node, arg, next }: Taken): string {
+export function textOf(parts: Parts, before: Int32Array, taken: Taken): string {
+  return `${actionText(parts, before, taken)}${taken.chosen === undefined ? '' : `, choosing ${taken.chosen}`}`
+}
+
+function actionText(parts: Parts, before: Int32Array, { kind, node, arg, next }: Taken): string {
   const { nodes, operators } = parts.model
   const { kills } = parts.model.world
   const id = nodes[node]?.self ?? node + 1

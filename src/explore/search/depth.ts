@@ -1,4 +1,5 @@
-import { liveness } from '../live/liveness.ts'
+import { explicit } from '../live/explicit.ts'
+import { isLive, liveness } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { refined } from '../refine/refinement.ts'
 import { Coverage, neverTaken } from '../results/coverage.ts'
@@ -10,6 +11,7 @@ import {
   type Finding,
   LimitReached,
   type Limits,
+  type Phase,
   type Progress,
   type Report,
 } from '../results/report.ts'
@@ -102,18 +104,18 @@ class DepthSearch {
       if (violation) return violation
     }
     const safe = withoutViolation(this.#space, this.#checker.neverHeld)
-    const progress = () => this.#progress()
+    const progress = (phase: Phase) => ({ ...this.#progress(), phase })
     const outcome = yield* refined(this.#space, safe, [], bytes => this.#limit(bytes), progress)
-    return outcome === safe ? yield* this.#live(safe) : outcome
+    return outcome === safe && this.#space.model.properties.some(isLive) ? yield* this.#live(safe) : outcome
   }
 
   *#live(safe: Conclusion): Generator<Progress, Conclusion> {
-    const search = liveness(this.#space, safe)
+    const search = liveness(this.#space, safe, explicit(this.#space))
     let step = search.next()
     for (; !step.done; step = search.next()) {
-      const limit = this.#limit()
-      if (limit !== undefined) return this.#incomplete(limit)
-      yield this.#progress()
+      const limit = this.#limit(step.value.bytes)
+      if (limit !== undefined) return { ...this.#incomplete(limit), phase: step.value.name }
+      yield { ...this.#progress(), phase: step.value }
     }
     return step.value
   }
@@ -192,9 +194,9 @@ class DepthSearch {
   }
 
   #limit(besides = 0): string | undefined {
-    const { states, bytes, enough } = this.#limits
+    const { states, bytes, full, enough } = this.#limits
     if (this.store.count >= states) return `${states} states`
-    if (this.bytes + besides >= bytes) return `${Math.round(bytes / 2 ** 20)} MB`
+    if (this.bytes + besides >= bytes || full?.(0)) return `${Math.round(bytes / 2 ** 20)} MB`
     return enough() || undefined
   }
 

@@ -1,7 +1,7 @@
 /* The interface between the breadth-first search and its engines, and the choice among them. */
 
 import { FieldEngine } from '../fields/engine.ts'
-import { type Explicit, GraphRecorder } from '../live/explicit.ts'
+import { type Built, type Explicit, GraphRecorder } from '../live/explicit.ts'
 import { isLive } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import { type EngineOptions, type EngineState, PackedEngine } from '../packed/engine.ts'
@@ -43,7 +43,7 @@ export interface Engine extends Visited {
   takeCoverage?(): Record<string, SiteCounts>
 
   /** The state graph of a finished search, if the engine can build it faster than a second search does. */
-  graph?(): Generator<number, Explicit> | undefined
+  graph?(): Generator<Built, Explicit> | undefined
 }
 
 /** An engine that needs no other process to expand states. */
@@ -59,6 +59,8 @@ export interface LocalEngine extends Engine {
 export interface EngineChoice extends EngineOptions {
   /** The reductions to apply. They preserve the verdict and the violated properties; counts refer to the stored states. */
   readonly reduce?: Reduction
+  /** Leaves out the partial-order reduction if it would not pay. */
+  readonly samplesOrder?: boolean
   /** Uses `FieldEngine` if the model suits it. Such a search has no checkpoints. */
   readonly byField?: boolean
   /** The number of decision-tree branches that `FieldEngine` may cache in a small search. */

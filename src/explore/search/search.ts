@@ -9,6 +9,7 @@
  * or its property is vacuous. `q` is the index of a property in `checked`, and a `breach` is a runtime error in the spec.
  */
 
+import { explicit } from '../live/explicit.ts'
 import { isLive, liveness } from '../live/liveness.ts'
 import type { ClosedModel } from '../model/closed.ts'
 import type { EngineState } from '../packed/engine.ts'
@@ -27,13 +28,14 @@ import {
 import { Coverage, neverTaken } from '../results/coverage.ts'
 import { growing } from '../results/growth.ts'
 import { withLeadIn } from '../results/lead-in.ts'
-import { type LastAction, pathTo } from '../results/path.ts'
+import { type Found, pathTo } from '../results/path.ts'
 import {
   type Conclusion,
   type Finding,
   LimitReached,
   type Limits,
   noLimits,
+  type Phase,
   type Progress,
   type Report,
   type SavedSearch,
@@ -51,6 +53,8 @@ import {
   type LocalEngine,
   selectEngine,
 } from './engine.ts'
+import { LimitGuard } from './limit-guard.ts'
+import { whyUnreduced, withoutOrder } from './useful-order.ts'
 
 /** The options of a breadth-first search. Only `reduce` changes its results. */
 export interface SearchOptions extends EngineChoice {
@@ -88,14 +92,6 @@ export function* exploring(
   return yield* new Search(model, limits, wanted, options).run()
 }
 
-interface Found {
-  readonly property: string
-  readonly text: string
-  /** The violating state or, with `last`, the source state of the violating action. */
-  readonly index: number
-  readonly last?: LastAction
-}
-
 /** A breadth-first search, level by level. `SpreadSearch` overrides `engine`, `run`, `begin` and `advance`. */
 export class Search {
   #engine: LocalEngine | undefined
@@ -110,12 +106,10 @@ export class Search {
   /** The indices of the `sometimes` properties and antecedents that have not held yet. */
   readonly #unseen: Set<number>
   protected readonly found = new Map<string, Found>()
-
-  /** How often the limits have been checked, and the latest estimate of the parts' memory. */
-  #limitChecks = 0
-  #partsBytes = 0
+  readonly #guard: LimitGuard
   protected readonly listener: SearchListener
   #coverage: Coverage
+  #whyUnreduced: string | undefined
   /** The first state of the level, the next state to expand, and the end of the level. */
   #from = 0
   protected parent = 0
@@ -127,6 +121,7 @@ export class Search {
     const space = new Space(model, this.#coverage.sites)
     this.space = space
     this.limits = limits
+    this.#guard = new LimitGuard(limits, space.parts)
     this.#wanted = wanted
     this.checked = checkedProperties(space.parts)
     this.#unseen = new Set(
@@ -161,8 +156,9 @@ export class Search {
 
   *run(): Generator<Progress, Report> {
     const safe = yield* this.#safe()
-    const [limit, progress] = [(bytes: number) => this.limit(bytes), () => this.progress(this.parent)]
-    const outcome = yield* this.#live(yield* refined(this.space, safe, this.#wanted, limit, progress))
+    const limit = this.limit.bind(this)
+    const refines = yield* refined(this.space, safe, this.#wanted, limit, phase => this.#during(phase))
+    const outcome = yield* this.#live(refines)
     const { engine, space, depth } = this
     return withoutRoot(space, {
       model: space.model.name,
@@ -172,6 +168,7 @@ export class Search {
       ...outcome,
       bytes: this.bytes,
       ...(this.#options.reduce && engine.reduced !== undefined && { reduced: engine.reduced }),
+      ...(this.#whyUnreduced !== undefined && { whyUnreduced: this.#whyUnreduced }),
       oneSided: this.#coverage.oneSided(),
       coverage: this.#coverage.counts,
       neverTaken: neverTaken(space.parts),
@@ -199,15 +196,20 @@ export class Search {
     const over = safe.verdict === 'violated' || safe.verdict === 'incomplete'
     if (over || !this.space.model.properties.some(isLive)) return safe
     this.space.parts.pulse = () => {}
-    const search = liveness(this.space, safe, this.engine.graph?.())
-    for (;;) {
-      const { done, value } = search.next()
-      if (!done) {
-        const limit = this.limit()
-        if (limit !== undefined) return this.#incomplete(limit)
-        yield this.progress(value)
-      } else return value
+    const { engine, space } = this
+    const graph = engine.graph?.() ?? explicit(space, { states: engine.count, edges: engine.generated })
+    const search = liveness(space, safe, graph)
+    let step = search.next()
+    for (; !step.done; step = search.next()) {
+      const limit = this.limit(step.value.bytes)
+      if (limit !== undefined) return { ...this.#incomplete(limit), phase: step.value.name }
+      yield this.#during(step.value)
     }
+    return step.value
+  }
+
+  #during(phase: Phase): Progress {
+    return Object.assign(this.progress(this.parent), { phase })
   }
 
   /** Stores the initial state, or the states of a checkpoint. Returns false if computing the initial state raises a runtime error. */
@@ -225,7 +227,10 @@ export class Search {
     if (this.space.hasRoot) this.depth = 0
     if (breach !== undefined) this.#note({ property: 'breach', text: breach, index: 0 })
     for (const failure of this.space.parts.monitors.take()) this.#note({ ...failure, index: 0 })
-    if (breach === undefined) this.#engine = selectEngine(this.#context, this.#options)
+    if (breach === undefined) {
+      this.#whyUnreduced = whyUnreduced(this.#context, this.#options)
+      this.#engine = selectEngine(this.#context, this.#whyUnreduced ? withoutOrder(this.#options) : this.#options)
+    }
     this.#local.begin()
     if (breach === undefined && !this.space.hasRoot) this.#local.judge(0, 1)
     return breach === undefined
@@ -348,12 +353,7 @@ export class Search {
 
   /** Returns the name of a limit that has been reached, if any. `extraBytes` is memory in use outside the engine and the parts. */
   protected limit(extraBytes = 0): string | undefined {
-    const { states, bytes, enough } = this.limits
-    if (this.engine.count >= states) return `${states} states`
-    // The parts' memory grows slowly, and estimating it takes longer than some rounds do.
-    if (this.#limitChecks++ % 16 === 0) this.#partsBytes = this.space.parts.bytes
-    if (this.engine.bytes + this.#partsBytes + extraBytes >= bytes) return `${Math.round(bytes / 2 ** 20)} MB`
-    return enough() || undefined
+    return this.#guard.reached(this.engine, extraBytes)
   }
 
   #findings(): Finding[] {

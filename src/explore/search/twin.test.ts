@@ -16,7 +16,7 @@ describe('compared with the naive model checker', () => {
   // A stream neither loses nor doubles; it breaks.
   const links = fc.oneof(
     fc.record({
-      transport: fc.constantFrom('datagram', 'soup'),
+      transport: fc.constantFrom('datagram', 'soup', 'fifo'),
       lossy: fc.constantFrom('', ', lossy <= 1', ', lossy'),
       duplicating: fc.constantFrom('', ', duplicating <= 1'),
     }),

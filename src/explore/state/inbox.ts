@@ -1,6 +1,8 @@
-import { getOrCompute, Interner, PairTable } from '../tables/pairs.ts'
+import { keepsOrder } from '../../lang/typed.ts'
+import { getOrCompute, PairTable } from '../tables/pairs.ts'
+import { Sequences } from '../tables/sequences.ts'
 
-export type Transport = 'datagram' | 'soup' | 'stream'
+export type Transport = 'datagram' | 'soup' | 'fifo' | 'stream'
 
 /** The sender of each input, and a total order of inputs. */
 interface Inputs {
@@ -18,23 +20,18 @@ interface Delay {
 export type Breakage = 'ended' | 'cut' | 'cut after its end'
 const breakages: readonly Breakage[] = ['ended', 'cut', 'cut after its end']
 
-interface Inbox {
-  /** The letters in canonical order. In a stream they are ordered by sender, and then in the order sent. */
-  readonly contents: readonly number[]
-  /** The distinct letters that can be removed next. */
-  readonly choices: readonly number[]
-}
-
 /**
  * Interns the messages in flight to one node; id 0 is the empty inbox. An inbox is a multiset for `datagram`, a set for `soup`, and a
- * FIFO queue per sender for `stream`. Its elements are letters: integers that encode an input id and its remaining delay.
+ * FIFO queue per sender for `fifo` and `stream`. Its elements are letters: integers that encode an input id and its remaining delay.
  */
 export class Inboxes {
   readonly #transport: Transport
   readonly #inputs: Inputs
   readonly #delay: Delay
   readonly #bounded: boolean
-  readonly #known = new Interner<Inbox>()
+  readonly #known = new Sequences()
+  readonly #choices: (readonly number[] | undefined)[] = []
+  readonly #order = new PairTable()
   readonly #added = new PairTable()
   readonly #removed = new PairTable()
   readonly #broken = new PairTable()
@@ -49,21 +46,34 @@ export class Inboxes {
   }
 
   get size(): number {
-    return this.#known.size
+    return this.#known.all.length
   }
 
   get bytes(): number {
-    const tables = [this.#added, this.#removed, this.#broken, this.#aged]
+    const tables = [this.#added, this.#removed, this.#broken, this.#aged, this.#order]
     return tables.reduce((sum, one) => sum + one.bytes, 2 * this.#known.bytes)
   }
 
   /** The distinct letters that can be removed next, in an order that does not depend on the search so far. */
   choices(inbox: number): readonly number[] {
-    return this.#known.at(inbox).choices
+    return this.#choices[inbox] ?? this.#findChoices(inbox)
   }
 
+  #findChoices(inbox: number): readonly number[] {
+    const contents = this.contents(inbox)
+    const isQueue = keepsOrder(this.#transport)
+    const choices = contents.filter((letter, i) => {
+      if (i === 0) return true
+      const before = contents[i - 1] as number
+      return isQueue ? this.#sender(before) !== this.#sender(letter) : before !== letter
+    })
+    this.#choices[inbox] = choices.length === contents.length ? contents : choices.slice()
+    return choices
+  }
+
+  /** The letters in canonical order. In a queue they are ordered by sender, and then in the order sent. */
   contents(inbox: number): readonly number[] {
-    return this.#known.at(inbox).contents
+    return this.#known.all[inbox] as readonly number[]
   }
 
   /** The input id of a letter. */
@@ -84,14 +94,21 @@ export class Inboxes {
     return input * (this.#delay.most + 1) + rest
   }
 
-  /** The id of the inbox with these letters in canonical order. In a stream, each sender's letters keep their order. */
-  arranged(letters: readonly number[]): number {
-    return this.#id(letters.reduce<number[]>((all, one) => this.#with(all, one), []))
+  /** The id of the inbox with these letters in canonical order. It sorts the array, and keeps it. In a queue, each sender's letters keep their order. */
+  arranged(letters: number[]): number {
+    for (let i = 1; i < letters.length; i++) {
+      const letter = letters[i] as number
+      let place = i
+      for (; place > 0 && this.#follows(letters[place - 1] as number, letter); place--)
+        letters[place] = letters[place - 1] as number
+      letters[place] = letter
+    }
+    return this.#id(letters)
   }
 
   /** The contents of all interned inboxes, by id. */
   get all(): (readonly number[])[] {
-    return [...Array(this.#known.size).keys()].map(id => this.contents(id))
+    return [...this.#known.all]
   }
   /** The id of these contents. */
   adopt(contents: readonly number[]): number {
@@ -160,22 +177,27 @@ export class Inboxes {
     return this.#inputs.sender(this.input(letter))
   }
 
-  /** Inserts a letter at its canonical position, behind equal ones. In a stream only the senders are compared. */
+  /** Inserts a letter at its canonical position, behind equal ones. */
   #with(now: readonly number[], letter: number): number[] {
-    const after = (other: number) =>
-      this.#transport === 'stream'
-        ? this.#sender(other) > this.#sender(letter)
-        : (this.#inputs.order(this.input(other), this.input(letter)) || other - letter) > 0
-    const place = now.findIndex(after)
-    return now.toSpliced(place < 0 ? now.length : place, 0, letter)
+    let place = now.length
+    while (place > 0 && this.#follows(now[place - 1] as number, letter)) place--
+    return now.toSpliced(place, 0, letter)
+  }
+
+  /** Whether one letter stands behind another in the canonical order. In a queue only the senders are compared. */
+  #follows(letter: number, other: number): boolean {
+    const known = this.#order.get(letter, other)
+    if (known >= 0) return known === 1
+    const order = keepsOrder(this.#transport)
+      ? this.#sender(letter) - this.#sender(other)
+      : this.#inputs.order(this.input(letter), this.input(other)) || letter - other
+    this.#order.set(letter, other, order > 0 ? 1 : 0)
+    return order > 0
   }
 
   #id(contents: readonly number[]): number {
-    const first = (letter: number, i: number): boolean => {
-      if (i === 0) return true
-      const before = contents[i - 1] as number
-      return this.#transport === 'stream' ? this.#sender(before) !== this.#sender(letter) : before !== letter
-    }
-    return this.#known.id(contents.join(), () => ({ contents, choices: contents.filter(first) }))
+    const id = this.#known.id(contents)
+    if (id === this.#choices.length) this.#choices.push(undefined)
+    return id
   }
 }

@@ -72,7 +72,7 @@ const ofModels = [
 ]
 
 /** Conditions that only machines can state. */
-const ofMachines = ['left(rest) > 0s', 'armed(rest) and phase == Idle and peer in config.peers']
+const ofMachines = ['left(rest) > 0s', 'armed(rest) and phase == Idle and peer in config.peers', 'picked in @seen']
 
 interface Form {
   readonly template: string
@@ -140,6 +140,7 @@ machine Peer {
   fn resting(): bool = armed(rest) or phase == Busy and count > 0 and self in config.peers
   on Go(peer) {
     ${record}
+    ${declares('picked', 'let picked = oneOf(config.peers - { self })')}
     flag := ${condition(only !== 'models', '', 'self')}
     ${declares('inFlight', 'send Ping to peer')}
     ${declares('rest', 'arm rest  become Busy')}

@@ -1,6 +1,7 @@
 import type { Named } from '../../core/machine.ts'
 import { armed, initialState, type NodeState, type NodeStep, nodeStep } from '../../core/stack.ts'
 import { key } from '../../core/value.ts'
+import { keepsOrder } from '../../lang/typed.ts'
 import type { ClosedModel } from '../model/closed.ts'
 
 /** The states of the naive model checker (`naive.ts`) as plain lists, and the operations on them. */
@@ -118,7 +119,7 @@ export function post(model: ClosedModel, state: Global, letter: Letter): Global 
 
 /** The letters that can be removed next: one of each set of equal letters or, for streams, the oldest on each link. */
 export function heads(model: ClosedModel, state: Global): Letter[] {
-  const of = (letter: Letter) => (model.world.transport === 'stream' ? `${letter.from} ${letter.to}` : name(letter))
+  const of = (letter: Letter) => (keepsOrder(model.world.transport) ? `${letter.from} ${letter.to}` : name(letter))
   return state.letters.filter((letter, i) => state.letters.findIndex(one => of(one) === of(letter)) === i)
 }
 
@@ -184,13 +185,12 @@ function name({ to, from, age, message }: Letter): string {
 
 export function text(model: ClosedModel, state: Global): string {
   const pair = (one: Letter) => one.to * 100 + one.from
-  const ordered =
-    model.world.transport === 'stream'
-      ? state.letters
-          .map((one, i) => ({ one, i }))
-          .sort((a, b) => pair(a.one) - pair(b.one) || a.i - b.i)
-          .map(({ one }) => name(one))
-      : state.letters.map(name).sort()
+  const ordered = keepsOrder(model.world.transport)
+    ? state.letters
+        .map((one, i) => ({ one, i }))
+        .sort((a, b) => pair(a.one) - pair(b.one) || a.i - b.i)
+        .map(({ one }) => name(one))
+    : state.letters.map(name).sort()
   const nodes = state.nodes.map(
     ({ up, local }) => `${up} ${local.state.map(key)} ${local.running.map(one => `${one.least} ${one.most}`)}`,
   )

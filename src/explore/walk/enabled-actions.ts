@@ -31,9 +31,16 @@ export function visit(space: Space, state: Int32Array, see: (one: EnabledAction)
       next: space.next,
       outcome,
       failed,
-      key: () => keyOf(space, state, kind, node, arg) + (kind === kindOf.crashWithin ? (outcome?.why ?? '') : ''),
+      key: () => `${keyOf(space, state, kind, node, arg)}${variantOf(kind, outcome)}`,
       step: () => {
-        const taken = { action: at, kind, node, arg, next: space.next }
+        const taken = {
+          action: at,
+          kind,
+          node,
+          arg,
+          next: space.next,
+          ...(outcome?.chosen && { chosen: outcome.chosen }),
+        }
         const why = outcome?.why === undefined ? '' : ` (${outcome.why})`
         const text = `${textOf(space.parts, state, taken)}${why}`
         return outcome?.breach === undefined
@@ -50,4 +57,10 @@ function keyOf(space: Space, state: Int32Array, kind: number, node: number, arg:
     return `split ${space.parts.world.at(space.next[space.parts.surroundingsAt] as number).blocks.join()}`
   if (kind === kindOf.tick) return `tick ${advancesOf(space.parts, state, arg).join()}`
   return `${actionKinds[kind]} ${node} ${arg}`
+}
+
+/** Tells apart the actions of one input: by their choices, and the kills within a step by what they lose. */
+function variantOf(kind: number, outcome: Outcome | undefined): string {
+  const chosen = outcome?.chosen === undefined ? '' : ` choosing ${outcome.chosen}`
+  return kind === kindOf.crashWithin ? `${chosen}${outcome?.why ?? ''}` : chosen
 }

@@ -1,4 +1,4 @@
-import type { Locals, Outcome } from '../state/locals.ts'
+import { emptyOutcome, type Locals, type Outcome } from '../state/locals.ts'
 import { budgetIndex, type Parts } from '../state/parts.ts'
 import { kindOf } from './actions.ts'
 import type { Components } from './components.ts'
@@ -35,7 +35,12 @@ export class Faults {
     this.#successor.reset()
     this.#successor.surroundings = spent
     this.#successor.down(node, outcome.torn)
-    this.#report(kindOf.crashWithin, node, input)
+    this.#report(
+      kindOf.crashWithin,
+      node,
+      input,
+      outcome.chosen === undefined ? undefined : { ...emptyOutcome, chosen: outcome.chosen },
+    )
   }
 
   expandNodes(state: Int32Array): void {

@@ -50,6 +50,7 @@ export class Kills {
         this.#successor.down(node, (locals[node] as Locals).crashed(local))
         this.#report(kindOf.crashWithin, node, input, {
           ...emptyOutcome,
+          ...(outcome.chosen !== undefined && { chosen: outcome.chosen }),
           why: lossText(emitted.slice(received), given),
         })
       }
@@ -63,9 +64,10 @@ export class Kills {
       for (const [i, { operator, at, input }] of model.operators.entries()) {
         if (given.length === signalsAfterKill || !at.includes(node)) continue
         const spent = world.spend(surroundings, budgetIndex.operators + operator)
-        const outcome = spent < 0 ? undefined : (locals[node] as Locals).take(local, operated[node]?.[i] as number)
-        if (!outcome || outcome.idle || outcome.breach !== undefined) continue
-        endings.push({ local: outcome.next, surroundings: spent, given: [...given, input.signal] })
+        if (spent < 0) continue
+        for (const { idle, breach, next } of (locals[node] as Locals).takeAll(local, operated[node]?.[i] as number))
+          if (!idle && breach === undefined)
+            endings.push({ local: next, surroundings: spent, given: [...given, input.signal] })
       }
     return endings
   }
@@ -83,7 +85,11 @@ export class Kills {
       for (const [i, letter] of letters.entries()) {
         if (!isMessage(letter)) continue
         const sender = senderOf(letter)
-        const isNext = letters.indexOf(letter) === i && inbox.choices(id).includes(letter)
+        // A queue may lose any message, since the rest may still be in it after the restart.
+        const isNext =
+          model.world.transport === 'fifo'
+            ? letters[i - 1] !== letter
+            : letters.indexOf(letter) === i && inbox.choices(id).includes(letter)
         // A stream has no gaps: a dead receiver loses the oldest messages, and a dead sender the newest.
         const isLast =
           model.world.transport === 'stream'

@@ -228,11 +228,15 @@ export class Space {
   }
 
   #expandDelivery(node: number, letter: number, input: number): void {
+    const local = this.parts.locals[node] as Locals
+    const first = local.index(this.#from[node] as number, input)
+    const { waits, branches = 1 } = local.outcomes[first] as Outcome
+    if (!waits) for (let index = first; index < first + branches; index++) this.#deliver(node, letter, input, index)
+  }
+
+  #deliver(node: number, letter: number, input: number, index: number): void {
     const { locals, inboxAt, inboxes, world, surroundingsAt } = this.parts
-    const local = locals[node] as Locals
-    const index = local.index(this.#from[node] as number, input)
-    const outcome = local.outcomes[index] as Outcome
-    if (outcome.waits) return
+    const outcome = (locals[node] as Locals).outcomes[index] as Outcome
     const at = inboxAt + node
     const without = this.#keepsMessages ? -1 : (inboxes[node] as Inboxes).remove(this.#from[at] as number, letter)
     if (without >= 0 || !outcome.idle) {
@@ -332,14 +336,17 @@ export class Space {
   /** Visits a step for an input other than a message. An idle step is not enabled, unless it is `due`. */
   #take(kind: number, node: number, arg: number, input: number, surroundings: number, due = false): void {
     const local = this.parts.locals[node] as Locals
-    const index = local.index(this.#from[node] as number, input)
-    const outcome = local.outcomes[index] as Outcome
-    if (outcome.idle && !due) return
-    this.#successor.reset()
-    this.#successor.surroundings = surroundings
-    this.#act(kind, node, arg, index)
-    this.#faults.kills?.within(node, input, outcome, surroundings)
-    this.#faults.crashWithin(this.#from, node, input, outcome)
+    const first = local.index(this.#from[node] as number, input)
+    const { branches = 1 } = local.outcomes[first] as Outcome
+    for (let index = first; index < first + branches; index++) {
+      const outcome = local.outcomes[index] as Outcome
+      if (outcome.idle && !due) continue
+      this.#successor.reset()
+      this.#successor.surroundings = surroundings
+      this.#act(kind, node, arg, index)
+      this.#faults.kills?.within(node, input, outcome, surroundings)
+      this.#faults.crashWithin(this.#from, node, input, outcome)
+    }
   }
 
   /** Applies one step of a node. In a world of views, the same action delivers its multicasts. */

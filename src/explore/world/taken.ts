@@ -7,6 +7,7 @@ export interface Taken {
   readonly node: number
   readonly arg: number
   readonly next: Int32Array
+  readonly chosen?: string
   readonly why?: string
   readonly breach?: string
 }

@@ -46,7 +46,7 @@ export const worldCodes: Readonly<Record<string, CodeText>> = {
   MU070: {
     title: 'conflicting world clauses',
     explanation:
-      'Some clauses exclude each other: delays need timed clocks, a stream breaks instead of losing messages, in timed worlds timers fire when they expire, members of a view are never paused.',
+      'Some clauses exclude each other: delays need timed clocks, a stream breaks instead of losing messages (`links fifo` loses them), in timed worlds timers fire when they expire, members of a view are never paused.',
     wrong: beacon('links stream, lossy <= 1'),
     right: beacon('links stream\n    cuts <= 1'),
   },

@@ -233,9 +233,17 @@ export const meaningCodes: Readonly<Record<string, CodeText>> = {
   MU058: {
     title: 'not a kind of action',
     explanation:
-      'Fairness is stated for kinds of actions: `deliver`, `timers`, `operators`, `restarts` and `heal`. Each message to a node, each timer, each operator at a node, each node is an action of its own.',
+      'Fairness is stated for kinds of actions: `deliver`, `timers`, `operators`, `restarts` and `heal`; or by name for one message, `operator` signal or timer. Each message to a node, each timer, each operator at a node, each node is an action of its own.',
     wrong: `${on('')}\nstack L = Lamp\nmodel M {\n  nodes 1 of L\n  fair weak delivery\n}`,
     right: `${on('')}\nstack L = Lamp\nmodel M {\n  nodes 1 of L\n  fair weak deliver\n}`,
+  },
+  MU059: {
+    title: 'choice not allowed here',
+    explanation:
+      '`oneOf(xs)` is the whole right side of `let`, `var`, `:=` or `return` in a handler or routine of a machine. It may not run when a node starts, in a signal of `initially`, or in a world of views.',
+    wrong: 'signal S\nmachine Dice {\n  state { n: int = 0 }\n  on S { n := 1 + oneOf({ 1, 2 }) }\n}',
+    right:
+      'signal S\nmachine Dice {\n  state { n: int = 0 }\n  on S {\n    let eyes = oneOf({ 1, 2 })\n    n := 1 + eyes\n  }\n}',
   },
   MU060: {
     title: 'not supported yet',

@@ -33,7 +33,13 @@ export function refuseInconsistentWorld(world: Omit<TWorld, 'operators'>, writte
   if (delay && world.duplicating === Number.POSITIVE_INFINITY)
     refuse('links', 'unbounded duplication cannot meet a delay bound', 'bound it: `duplicating <= 1`')
   if (transport === 'stream' && world.lossy + world.duplicating > 0)
-    refuse('links', 'a stream neither loses nor duplicates messages; it breaks', '`cuts <= 1`')
+    refuse(
+      'links',
+      'a stream neither loses nor duplicates messages; it breaks',
+      'write `links fifo, lossy` for an ordered link that loses messages, or `cuts <= 1` to break a stream',
+    )
+  if (transport === 'fifo' && world.duplicating === Number.POSITIVE_INFINITY)
+    refuse('links', 'unbounded duplication keeps every message, so a queue would never advance', '`duplicating <= 1`')
   if (world.notice && transport !== 'stream') refuse('links', 'only a stream is a connection that can break')
   if (running && world.faults.faults !== Number.POSITIVE_INFINITY)
     refuse('faults', 'a simulation needs a separate budget for each kind of fault')

@@ -1,15 +1,7 @@
 import { assertsOf } from '../asserts.ts'
 import type { Config, Ident, ModelDecl, ModelPart, StackDecl } from '../tree.ts'
-import {
-  fairKinds,
-  type TExpr,
-  type TFair,
-  type TGroup,
-  type TMachine,
-  type TModel,
-  type TProperty,
-  type TStack,
-} from '../typed.ts'
+import type { TExpr, TGroup, TMachine, TModel, TProperty, TStack } from '../typed.ts'
+import { refuseChoices } from './choice.ts'
 import { refuseLeft, warnNameCollisions } from './consistency.ts'
 import {
   didYouMean,
@@ -23,6 +15,7 @@ import {
 } from './context.ts'
 import { deadlockOf, refuseClashes } from './deadlock.ts'
 import { exprOf } from './expr.ts'
+import { fairOf } from './fairness.ts'
 import { appliesTo, type Group, groupsOf } from './groups.ts'
 import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
@@ -158,6 +151,7 @@ export function elaborateModel(
       ownProperties(scopeOf.bind(null, program, of, model), one, level, refining),
     ),
   ])
+  const world = worldOf(program, model, all('world'))
   const made: TModel = {
     name: decl.name.text,
     module: module.name,
@@ -166,9 +160,9 @@ export function elaborateModel(
     doc: decl.doc,
     groups,
     monitors,
-    world: worldOf(program, model, all('world')),
+    world,
     properties,
-    fair: last('fair').flatMap(({ part, module: of }) => fairOf({ program, module: of }, part)),
+    fair: last('fair').flatMap(({ part, module: of }) => fairOf({ program, module: of }, part, groups, world)),
     bounds: inEffect(program, bounds),
     ...(begins && { begins }),
     ...(deadlock && { deadlock }),
@@ -180,6 +174,7 @@ export function elaborateModel(
   }
   refuseLeft(scopeOf(program, module, model), made.world, decl.name.span)
   refuseClashes(scopeOf(program, module, model), made, decl.name.span)
+  refuseChoices(scopeOf(program, module, model), made, decl.name.span)
   return made
 }
 
@@ -219,21 +214,6 @@ function ownProperties(fresh: () => Scope, decl: ModelDecl, level: number, refin
 function behaviourOf(program: Program, module: Module, decl: ModelDecl): { model: TModel; names: ModelScope } {
   const model = elaborateModel({ ...program, diagnostics: [] }, module, decl, undefined, false)
   return { model, names: modelScope(program, model.groups, model.monitors) }
-}
-
-function fairOf(where: { program: Program; module: Module }, part: Part<'fair'>): TFair[] {
-  return part.words.flatMap(word => {
-    const what = fairKinds.find(one => one === word.text)
-    if (!what)
-      report(
-        where,
-        'MU058',
-        word.span,
-        `fairness is not defined for \`${word.text}\``,
-        didYouMean(word.text, fairKinds) ?? `it is defined for ${fairKinds.join(', ')}`,
-      )
-    return what ? [{ strength: part.strength, what }] : []
-  })
 }
 
 function baseChain(program: Program, module: Module, decl: ModelDecl): { decl: ModelDecl; module: Module }[] {

@@ -233,6 +233,10 @@ export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): T
     return { kind: 'connected', a, b, type: bool, span }
   }
   if (name.text === 'inFlight' && !scope.machine?.routines.has(name.text)) return inFlightExpr(scope, expr)
+  if (name.text === 'oneOf' && !scope.machine?.routines.has(name.text)) {
+    report(scope, 'MU059', span, '`oneOf` cannot be a part of an expression', foreignFunction(name.text))
+    return failed(span)
+  }
   if (isBuiltin(name.text)) {
     const values = args.map(arg => {
       if (arg.kind === 'namedArg') report(scope, 'MU037', arg.span, `\`${name.text}\` takes positional arguments`)

@@ -2,6 +2,7 @@ import type { Site } from '../../core/machine.ts'
 import { foreignFunction } from '../hints/names.ts'
 import type { Block, Expr, Ident, Place, Stmt, TimerRef } from '../tree.ts'
 import type { RoutineCall, TBlock, TExpr, TPathStep, TStmt, TTimer, TValue, Type } from '../typed.ts'
+import { choiceExpr } from './choice.ts'
 import { bind, didYouMean, excerpt, failed, type Local, report, type Scope, warn } from './context.ts'
 import { bindElements, exprOf, infer, sourceExpr } from './expr.ts'
 import { writeHint } from './hints.ts'
@@ -239,10 +240,10 @@ function newSite(scope: Scope, kind: Site['kind'], span: Stmt['span'], more: Par
   return sites.length - 1
 }
 
-/** The right side of `let`, `:=` and `return`: an expression, or the call of a routine. */
+/** The right side of `let`, `:=` and `return`: an expression, a choice, or the call of a routine. */
 function rightSide(scope: Scope, expr: Expr, wanted: Type | undefined): TValue {
   const call = expr.kind === 'call' ? routineCall(scope, expr.name, expr.args, expr.span) : undefined
-  if (!call) return wanted ? exprOf(scope, expr, wanted) : infer(scope, expr)
+  if (!call) return choiceExpr(scope, expr, wanted) ?? (wanted ? exprOf(scope, expr, wanted) : infer(scope, expr))
   if (!call.type) report(scope, 'MU043', expr.span, `\`${call.routine.name}\` returns no value`)
   else if (wanted && !fits(call.type, wanted))
     report(scope, 'MU030', expr.span, `this is ${show(call.type)}, but ${show(wanted)} is expected`)

@@ -38,6 +38,17 @@ const stumbles = {
     when count /= 1                           ⇒ !=
     when count = 1                            ⇒ compares
     count == 1                                ⇒ :=
+    count := choose v in log                  ⇒ oneOf
+    count := CHOOSE v in log: true            ⇒ oneOf
+    count' \in {1, 2}                         ⇒ oneOf
+    \E v \in {1, 2} : count' = v              ⇒ oneOf
+    with (v \in {1, 2}) { count := v }        ⇒ oneOf
+    either { count := 1 } or { count := 2 }   ⇒ oneOf
+    if :: count = 1 :: count = 2 fi           ⇒ oneOf
+    select(count : 1 .. 3)                    ⇒ oneOf
+    nondet v = log.oneOf()                    ⇒ oneOf
+    count := random(log)                      ⇒ oneOf
+    count := 1 + oneOf(log)                   ⇒ whole right side
     count' = count + 1                        ⇒ x := …
     count += 1                                ⇒ x := x + 1
     count++                                   ⇒ x := x + 1
@@ -118,6 +129,8 @@ const stumbles = {
     message Ack { a: int }                    ⇒ go in parentheses
     message ack                               ⇒ Ack
     const N = 3                               ⇒ const n: int
+    chan data = [2] of { int }                ⇒ links fifo, lossy
+    fair process (p = 1) { }                  ⇒ fair weak Step
     def f(x):                                 ⇒ fn name
     mesage Ack                                ⇒ message
     model M { nodes 1 of Peer }               ⇒ stack PeerNode
@@ -137,12 +150,21 @@ const stumbles = {
     always safe: 1.ok ~> 2.ok                 ⇒ leadsTo
     leadsTo x: forall n in nodes: n.ok ~> n.up ⇒ leadsTo x for n in nodes:
     leadsto x: 1.ok ~> 2.ok                   ⇒ leadsTo
+    WF_vars(Go)                               ⇒ fair weak Step
+    SF_vars(Vote)                             ⇒ fair strong Step
+    fair Go                                   ⇒ fair weak Step
+    weak fairness Go                          ⇒ fair weak Step
+    fair weak Go                              ⇒ operator Go
+    fair weak rety                            ⇒ retry
     links soup                                ⇒ world {
     expect hold                               ⇒ holds`,
   world: `
     crashes 1                                 ⇒ <= 1
     crashes <= 1, restarts                    ⇒ remove this comma
     links datagram lossy                      ⇒ comma is missing
+    links stream, lossy                       ⇒ links fifo, lossy
+    links lossy fifo                          ⇒ links fifo, lossy
+    links datagram, fifo, lossy               ⇒ links fifo, lossy
     links datagarm                            ⇒ datagram
     partition <= 1                            ⇒ partitions
     operator Vote                             ⇒ signal`,

@@ -4,6 +4,9 @@ function table(rows: Readonly<Record<string, string>>): (name: string) => string
   return name => hints.get(name.toLowerCase().replaceAll('_', ''))
 }
 
+export const choice =
+  'a choice is the whole right side of a statement in a handler or routine: `let x = oneOf({ a, b })`, `x := oneOf([1 .. 3])`'
+
 export const foreignType = table({
   'number integer nat long uint usize u8 u16 u32 u64 i32 i64 int32 int64 uint32 uint64':
     'write `int`, or a range such as `0..7`',
@@ -41,7 +44,8 @@ export const foreignFunction = table({
   'subseteq issubset': 'write `a subset b`',
   'set map list put dict make':
     'write `{ a, b }`, `[a, b]`, `{ key: value }`, `[f(x) for x in xs]` or `m[key] := value`',
-  'filter select iter': 'write `{ x for x in xs where … }`',
+  'filter iter': 'write `{ x for x in xs where … }`',
+  select: `to filter, write \`{ x for x in xs where … }\`; ${choice}`,
   'all every forall': 'write `forall x in xs: …`',
   'any some exists': 'write `exists x in xs: …`',
   'sort sorted': 'write `[x for x in xs by x]`',
@@ -54,6 +58,6 @@ export const foreignFunction = table({
   'clone copy': 'values are immutable, so nothing needs a copy',
   'send broadcast reply': 'write `send Message(…) to peer`, or to a set of nodes',
   'now sleep settimeout setinterval': 'a machine has no clock: declare `timer t = 1s`, then `arm t`',
-  'random rand oneof choose': 'a machine is deterministic; let the world choose: `operator Pick(x in 1 .. 3)`',
+  'random rand oneof choose pick nondet randomelement': choice,
   'print println log': 'a machine produces output with `emit Signal(…)`',
 })

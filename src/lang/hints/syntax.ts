@@ -1,5 +1,7 @@
+import { choice } from './names.ts'
+
 /**
- * An idiom of TypeScript, Go, Python, Rust, TLA+ or Quint, with a hint. The pattern is matched against the line, in which `▸` marks the
+ * An idiom of TypeScript, Go, Python, Rust, TLA+, Promela or Quint, with a hint. The pattern is matched against the line, in which `▸` marks the
  * unexpected token. If `wanted` is given, the parser must have expected that token. The first matching row applies.
  */
 type Idiom = readonly [pattern: RegExp, hint: string, wanted?: string]
@@ -18,6 +20,21 @@ const cases = 'write `type Role = Follower | Leader(term: int)`'
 const fn = 'write `fn name(x: int): int = …`; to change state, write `routine name() { … }`'
 const sending = 'write `send Message(…) to peer`, or to a set of nodes'
 const assigning = 'write the new value out: `x := x + 1`'
+
+export const fairness = 'write `fair weak Step` or `fair strong Step` in the model, for a signal, message or timer'
+const queue = 'an ordered link that loses messages is `links fifo, lossy` in the `world` of a model'
+
+/** Nondeterminism, fairness and channels as TLA+, PlusCal, Promela and Quint write them. The whole line is examined. */
+const modelling: readonly Idiom[] = [
+  [/^▸?\\E \w+ ?\\in\b|^\w+▸?' ?\\in\b|^▸?with ?▸?\(?\w+ ?▸?\\in\b/, choice],
+  [/^▸?(either|nondet)\b ?▸?[\w{]|^▸?select ?\(.*▸|= ?▸?(choose|any|pick) ▸?\w|\bCHOOSE .*▸/, choice],
+  [/^(if|do) ?▸?:▸?:|^▸?:▸?: /, `${choice}; then branch on it with \`if\` or \`match\``],
+  [
+    /\b[WS]F(_\w*)? ?(▸|\()|\bfair\+? ?▸(?!weak|strong)|▸?\b(weak|strong)(ly)? ▸?fair|▸(fairness|FAIRNESS)\b|▸fair\+? process\b/,
+    fairness,
+  ],
+  [/▸?\bchan ▸?\w+|\blinks ▸(lossy|ordered|FIFO|queue|channel)\b|\blinks .*▸(fifo|ordered)\b/, queue],
+]
 
 const operators: readonly Idiom[] = [
   [/▸#/, 'a comment begins with `//`, and "not equal" is `!=`'],
@@ -81,10 +98,6 @@ const statements: readonly Idiom[] = [
   [/\b(require|guard|await|assume) ▸/, 'a guard is `when condition else "reason"`', ':='],
   [/\b(goto|enter) ▸/, 'write `become Phase`'],
   [/\bassert( \w+)? ?▸/, 'a monitor has `assert name: condition`; a machine has guards, `when condition`'],
-  [
-    /\bnondet ▸|\bCHOOSE ▸/,
-    'a machine is deterministic: use `min(xs)`, or let the world choose with `operator Pick(x in 1 .. 3)`',
-  ],
   [/\bEXCEPT\b/, 'write `m[key] := value`, or `r with { x: 1 }`'],
   [/\b(broadcast|reply) ▸|\bsend\(.*▸/, sending],
   [/= ?▸(let|val)\b|\bLET ▸/, '`let` is a statement: write `fn f(): int { let x = …  return x }`'],
@@ -161,7 +174,7 @@ const declarations: readonly Idiom[] = [
   ],
 ]
 
-const idioms = [...operators, ...statements, ...declarations]
+const idioms = [...modelling, ...operators, ...statements, ...declarations]
 /** Characters on each side of the mark that are looked at: a line may be as long as a file. */
 const reach = 120
 
@@ -173,6 +186,16 @@ export function idiomHintAt(before: string, after: string, wants: (sign: string)
 
 /** The hint for an invalid character. */
 export function characterHint(text: string, at: number): string | undefined {
-  const line = `${text.slice(Math.max(0, at - 2), at)}▸${text.slice(at, at + reach).split('\n')[0]}`
-  return operators.find(([pattern, , wanted]) => wanted === undefined && pattern.test(line))?.[1]
+  const [after] = text.slice(at, at + reach).split('\n')
+  const before =
+    text
+      .slice(Math.max(0, at - reach), at)
+      .split('\n')
+      .at(-1) ?? ''
+  const whole = `${before.trimStart()}▸${after}`
+  const line = `${before.slice(-2)}▸${after}`
+  return (
+    modelling.find(([pattern]) => pattern.test(whole))?.[1] ??
+    operators.find(([pattern, , wanted]) => wanted === undefined && pattern.test(line))?.[1]
+  )
 }

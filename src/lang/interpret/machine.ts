@@ -10,6 +10,7 @@ import { compile } from './expressions.ts'
 import { type AnyWork, type AssertionErrorHandler, at, type Frame, Scope } from './frame.ts'
 import { fieldOf } from './operators.ts'
 import { compileBody } from './statements.ts'
+import { firstChoiceIn } from './walk.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: configurations and states are known only as records of values
 type AnyRules = Rules<any, any>
@@ -39,6 +40,7 @@ export function interpretMachine(
 
 /** The part of a machine that is data. */
 export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'initial' | 'step'> {
+  const choice = firstChoiceIn(machine)?.span
   return {
     kind: machine.kind,
     name: machine.name,
@@ -58,6 +60,7 @@ export function describe(machine: TMachine): Omit<AnyMachine, 'configure' | 'ini
     sends: machine.sends,
     emits: machine.emits,
     sites: machine.sites,
+    ...(choice && { choosesAt: `${choice.file ?? machine.file}:${choice.line}` }),
   }
 }
 

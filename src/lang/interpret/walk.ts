@@ -204,3 +204,31 @@ export function routineCalledBy(stmt: TStmt): TRoutine | undefined {
   const value = stmt.kind === 'let' || stmt.kind === 'assign' || stmt.kind === 'return' ? stmt.value : undefined
   return value?.kind === 'routineCall' ? value.routine : undefined
 }
+
+/** Every statement of a body, and of the routines that it calls. */
+export function* reachableStatements(body: TBlock, seen = new Set<TRoutine>()): Generator<TStmt> {
+  for (const stmt of statementsIn(body)) {
+    yield stmt
+    const routine = routineCalledBy(stmt)
+    if (!routine || seen.has(routine)) continue
+    seen.add(routine)
+    yield* reachableStatements(routine.body, seen)
+  }
+}
+
+/** The `oneOf` that is the right side of a statement, if it has one. */
+export function choiceOf(stmt: TStmt): (TExpr & { readonly kind: 'builtin' }) | undefined {
+  const value = stmt.kind === 'let' || stmt.kind === 'assign' || stmt.kind === 'return' ? stmt.value : undefined
+  return value?.kind === 'builtin' && value.op === 'oneOf' ? value : undefined
+}
+
+// Cached, because many models share a machine.
+const choiceCache = new WeakMap<TMachine, TExpr | undefined>()
+
+export function firstChoiceIn(machine: TMachine): TExpr | undefined {
+  if (!choiceCache.has(machine)) {
+    const statements = [...machine.handlers, ...machine.routines].flatMap(one => [...statementsIn(one.body)])
+    choiceCache.set(machine, statements.map(choiceOf).find(Boolean))
+  }
+  return choiceCache.get(machine)
+}

@@ -11,7 +11,7 @@ import {
   type NodeStep,
   nodeStep,
   takers,
-  whyAwaits,
+  whyCheckerOnly,
 } from '../../core/stack.ts'
 import { key, same, type Value } from '../../core/value.ts'
 import { encodeConfigure, reconfigured } from '../../trace/configure.ts'
@@ -72,9 +72,8 @@ interface HostOptions {
  * timer that is armed with a range.
  */
 export function createHost(node: Node, ports: Ports, options: HostOptions): Host {
-  // A machine that leaves a message waiting in the network can run only in the model checker.
-  const awaits = whyAwaits(node.stack)
-  if (awaits) throw new Error(awaits)
+  const refusal = whyCheckerOnly(node.stack)
+  if (refusal) throw new Error(refusal)
   let state = initialState(node, options.kept)
   let kept = options.kept
   let configured = node

@@ -1,5 +1,6 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { ClosedModel } from '../../explore/model/closed.ts'
+import { keepsOrder } from '../../lang/typed.ts'
 import { signalOf } from '../../runtime/host/signals.ts'
 import { linkOf, type Transmission } from '../fault.ts'
 import type { Sim } from '../sim.ts'
@@ -99,7 +100,7 @@ export class Links {
   }
 
   #arrival(link: Link, ms: number): number {
-    link.last = Math.max(this.#stream ? link.last : 0, this.#sim.clock.now() + ms)
+    link.last = Math.max(keepsOrder(this.#model.world.transport) ? link.last : 0, this.#sim.clock.now() + ms)
     return link.last
   }
 

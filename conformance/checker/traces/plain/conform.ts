@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../../src/core/machine.ts'
 import { isLibrary } from '../../../../src/lang/library.ts'
 import type { TModel } from '../../../../src/lang/typed.ts'
+import { keepsOrder } from '../../../../src/lang/typed.ts'
 import { machinesOf, modelsOf } from '../../../../src/specs/load.ts'
 import { checkHistory, neverSent } from '../history/check.ts'
 import { type History, isStart, locationOf, receivedIn, type Step } from '../history/history.ts'
@@ -72,7 +73,7 @@ function modelsFor(lines: Lines, options: PlainOptions): [TModel, ...TModel[]] {
 
 function checkAgainst(model: TModel, lines: Lines, options: PlainOptions, specNames: ReadonlySet<string>): Judgement {
   const roles = [...rolesIn(model, samplesOf(lines), options)]
-  const streams = model.world.transport === 'stream'
+  const streams = keepsOrder(model.world.transport)
   const replays = new Map(
     roles.map(([node, role]) => [node, replay(lines.entries.get(node) ?? [], role, streams, specNames)]),
   )

@@ -1,6 +1,6 @@
 import { largestMessage } from '../../../core/codec.ts'
 import type { NodeId } from '../../../core/machine.ts'
-import type { TWorld } from '../../../lang/typed.ts'
+import { keepsOrder, type TWorld } from '../../../lang/typed.ts'
 import { SetupError } from '../errors.ts'
 import type { NodeAddresses } from './addresses.ts'
 
@@ -33,7 +33,8 @@ export const maxMessageBytes: Readonly<Record<Protocol, number>> = { udp: 65_507
 export function protocolOf(world: TWorld, wanted?: Protocol): Protocol {
   if (wanted !== undefined && !Object.hasOwn(maxMessageBytes, wanted))
     throw new SetupError(`unknown transport ${wanted}`)
-  if (world.transport !== 'stream') return wanted ?? (world.lossy > 0 || world.delay || world.views ? 'udp' : 'tcp')
-  if (wanted === 'udp') throw new SetupError('`links stream` requires ordered delivery, which UDP does not provide')
+  if (!keepsOrder(world.transport)) return wanted ?? (world.lossy > 0 || world.delay || world.views ? 'udp' : 'tcp')
+  if (wanted === 'udp')
+    throw new SetupError(`\`links ${world.transport}\` requires ordered delivery, which UDP does not provide`)
   return 'tcp'
 }
