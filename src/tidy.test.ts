@@ -236,6 +236,7 @@ describe('tidy', () => {
       'src/search/team-worker.ts',
       'src/advise/corosync/matrix-worker.ts',
       'src/specs/keep-trees.ts',
+      'src/cli/bundle/build.ts',
       'conformance/lab/hosts/observer.ts',
       'conformance/suites/listeners/load.ts',
       'src/editor/build-vsix.ts',

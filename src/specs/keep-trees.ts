@@ -5,7 +5,7 @@ import { parse } from '../lang/parse.ts'
 import { packageRoot, readSources } from './load.ts'
 import { fileOf, folder, hashOf } from './trees.ts'
 
-// The last step of the build: replaces the cached syntax trees of the shipped specs.
+// A step of the build: replaces the cached syntax trees of the shipped specs.
 rmSync(folder, { recursive: true, force: true })
 mkdirSync(folder)
 for (const { module, file, text } of readSources(path.join(packageRoot(), 'spec'))) {

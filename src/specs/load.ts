@@ -1,7 +1,7 @@
 // Reads, parses and checks specs, and links their machines to generated or interpreted reducers. `project` locates the specs,
 // `stacks` assembles the daemons' stacks, `externs` implements extern functions, and `earlier` loads the specs of past releases.
 
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import type { Diagnostic } from '../core/diagnostic.ts'
 import type { AnyMachine } from '../core/machine.ts'
@@ -14,7 +14,7 @@ import type { TMachine, TModel, TProgram } from '../lang/typed.ts'
 import { provideExterns } from './externs/machines.ts'
 import { provideServices } from './externs/services.ts'
 import { generatedMachines } from './generated.ts'
-import { isSpecFile, packageRoot, shippedFolder, specFolder } from './project.ts'
+import { packageRoot, shippedFolder, specFilesIn, specFolder } from './project.ts'
 import { cachedParse } from './trees.ts'
 
 export { generatedMachines } from './generated.ts'
@@ -45,11 +45,9 @@ function labelOf(folder: string): string {
 export function readSources(folder: string, label = labelOf(folder), prefix = ''): Source[] {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
     throw Object.assign(new Error(`${folder} is not a folder of specs`), { code: 'MUSTER_NO_SPECS' })
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter(isSpecFile)
-    .map(name => name.split(path.sep).join('/'))
+  return [...specFilesIn(folder)]
     .sort((a, b) => (a < b ? -1 : a > b ? 1 : 0))
-    .map(name => sourceOf(path.join(folder, name), prefix + name.slice(0, -'.mu'.length), `${label}/${name}`))
+    .map(name => sourceOf(`${folder}/${name}`, prefix + name.slice(0, -'.mu'.length), `${label}/${name}`))
 }
 
 const sourcesRead = new Map<string, Source>()
@@ -92,7 +90,7 @@ export async function loadFiles(files: readonly Source[], folder?: string): Prom
   const home = folder ?? specFolder(path.dirname(files[0]?.file ?? '.'))
   const known = readSources(home)
   const roots = files.map(file => known.find(one => one.text === file.text) ?? file)
-  return loadUsed(home, ...roots)
+  return loadClosure(home, known, roots)
 }
 
 /**
@@ -185,13 +183,16 @@ export function closure(sources: readonly Source[], roots: readonly Source[]): S
       return [...(named ? [named] : []), ...missing.flatMap(name => find(aliasedUse(module, name).module))]
     })
   }
+  let including: readonly (readonly [Source, Source[]])[] | undefined
+  const includersOf = ({ module }: Source): Source[] => {
+    including ??= sources
+      .filter(({ text }) => text.includes('include') && /^[ \t]*include\s/m.test(text))
+      .map(one => [one, usedBy(one)])
+    return including.flatMap(([one, used]) => (used.some(part => part.module === module) ? [one] : []))
+  }
   for (const source of found.values()) {
     // A part is checked with the machine that includes it.
-    const machines = /^\s*part\s+of\b/m.test(source.text)
-      ? sources.filter(
-          one => /^\s*include\s/m.test(one.text) && usedBy(one).some(part => part.module === source.module),
-        )
-      : []
+    const machines = /^[ \t]*part\s+of\b/m.test(source.text) ? includersOf(source) : []
     for (const one of [...usedBy(source), ...machines]) if (!found.has(one.module)) found.set(one.module, one)
   }
   return [...found.values()]

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -51,9 +51,19 @@ export function isSpecFile(file: string): boolean {
   return file.endsWith('.mu') && !path.basename(file).startsWith('.')
 }
 
+/** The paths of the specs below a folder, with `/` as separator. A recursive `readdirSync` would call `stat` on every file. */
+export function* specFilesIn(folder: string, prefix = ''): Generator<string> {
+  for (const one of readdirSync(folder, { withFileTypes: true })) {
+    const at = `${folder}/${one.name}`
+    const kind = one.isSymbolicLink() ? statSync(at, { throwIfNoEntry: false }) : one
+    if (kind?.isDirectory()) yield* specFilesIn(at, `${prefix}${one.name}/`)
+    else if (isSpecFile(one.name)) yield prefix + one.name
+  }
+}
+
 function hasSpecs(folder: string): boolean {
   try {
-    return readdirSync(path.join(folder, 'spec'), { recursive: true, encoding: 'utf8' }).some(isSpecFile)
+    return !specFilesIn(path.join(folder, 'spec')).next().done
   } catch {
     return false
   }

@@ -13,6 +13,7 @@ export default function build(): void {
   run('node_modules/.bin/tsc', '-p', 'tsconfig.json', '--noCheck', ...(mapped ? ['--inlineSourceMap'] : []))
   run(process.execPath, 'dist/src/testing/prune-dist.js')
   run(process.execPath, 'dist/src/specs/keep-trees.js')
+  if (!mapped) run(process.execPath, 'dist/src/cli/bundle/build.js')
 }
 
 /** The time at which the last build ended. */

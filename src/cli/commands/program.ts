@@ -1,10 +1,10 @@
-import { Command } from 'commander'
-import { packageVersion } from '../../specs/project.ts'
+import type { Command } from 'commander'
 import { check } from './check.ts'
 import { cluster, node, satellite } from './daemons.ts'
 import { conform, show } from './incidents.ts'
 import { explain, tour } from './learning.ts'
 import { quorum, reload, satellites, status } from './operating.ts'
+import { parserOf } from './parser.ts'
 import { policy } from './policy.ts'
 import { fmt, gen, lsp, mutate, newProject, simulate, test } from './protocols.ts'
 import { cib, resources, tools } from './resources.ts'
@@ -38,15 +38,5 @@ export const verbs: Readonly<Record<string, readonly Verb[]>> = {
 
 /** Builds the parser of the command line. */
 export function program(): Command {
-  const muster = new Command('muster')
-    .description('High-availability cluster protocols: model-check them, run them, and check their traces.')
-    .version(packageVersion())
-    .exitOverride()
-    .showHelpAfterError('(muster --help lists the commands)')
-    .addHelpText('after', '\nmuster COMMAND --help shows its options and examples.')
-  for (const [use, group] of Object.entries(verbs)) {
-    muster.commandsGroup(`${use}:`)
-    for (const verb of group) muster.addCommand(verb.copyInheritedSettings(muster))
-  }
-  return muster.helpCommand(true)
+  return parserOf(verbs)
 }
