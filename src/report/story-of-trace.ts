@@ -40,7 +40,19 @@ export function storyOfTrace(title: string, headers: readonly Header[], events: 
       ...(takes && { takes }),
     }
   })
-  return { title, nodes, steps, start: nodes.map(() => ({ up: false, phase: '', fields: {} })) }
+  return { title, nodes, steps, start: nodes.map(id => ({ up: ranBefore(id, events), phase: '', fields: {} })) }
+}
+
+/** Whether a node acts or is heard before its first recorded start. A restarted process may have replaced the earlier trace. */
+function ranBefore(id: number, events: readonly Event[]): boolean {
+  const first = events.find(({ node, input }) => node === id || (input.kind === 'message' && input.from === id))
+  return first !== undefined && first.input.kind !== 'start'
+}
+
+const longestMessage = 120
+
+function shortened(text: string): string {
+  return text.length > longestMessage ? `${text.slice(0, longestMessage)}…` : text
 }
 
 function kindOf({ input }: Event): string {
@@ -58,7 +70,7 @@ function inputText({ input, effects }: Event): string {
   const out = effects.flatMap(one => (one.kind === 'emit' ? [`, emits ${textOf(one.signal)}`] : [])).join('')
   switch (input.kind) {
     case 'message':
-      return `receives ${name(input.message)} from ${input.from}${out}`
+      return `receives ${shortened(textOf(input.message))} from ${input.from}${out}`
     case 'timer':
       return `${name(input.timer)}${out}`
     case 'configure':

@@ -267,7 +267,8 @@ function panel() {
 function nodePanel(node, step) {
   const [now, before] = [pictureAt(node, chosen), pictureAt(node, chosen - 1)]
   const details = html('details')
-  details.open = step === undefined ? node === 0 : step.pictures.some(one => one.node === node)
+  const violates = story.property !== undefined && chosen === story.steps.length - 1
+  details.open = violates || (step === undefined ? node === 0 : step.pictures.some(one => one.node === node))
   const state = now.up ? now.phase : 'down'
   details.append(html('summary', `node ${story.nodes[node]}${state ? `: ${state}` : ''}`))
   const table = html('table')
@@ -379,5 +380,7 @@ function theme() {
 }
 document.documentElement.dataset.theme = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light'
 filter()
-choose(Number(/step=(\d+)/.exec(location.hash)?.[1] ?? 0) - 1)
+// A counterexample opens on its last step, where the property is violated.
+const opening = story.property === undefined ? 0 : story.steps.length
+choose(Number(/step=(\d+)/.exec(location.hash)?.[1] ?? opening) - 1)
 scroll.focus()
