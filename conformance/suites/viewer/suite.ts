@@ -57,6 +57,10 @@ export async function viewer(): Promise<SuiteResult> {
 }
 
 const scenarios: Readonly<Record<string, (page: Page, check: Check) => Promise<void>>> = {
+  'a counterexample opens on its violation': async (page, check) => {
+    check('the last step', await page.chosen(), '5000')
+    check('no node is folded', await page.count('#step details:not([open])'), 0)
+  },
   'only what can be seen is drawn': async (page, check) => {
     const rows = await page.count('svg .row')
     check('fewer than 100 rows of 5,000', rows > 5 && rows < 100, true)
@@ -65,6 +69,7 @@ const scenarios: Readonly<Record<string, (page: Page, check: Check) => Promise<v
     check('its row is drawn', await page.count('#step-4999'), 1)
   },
   'keys alone step, search, filter and ask for help': async (page, check) => {
+    await page.press('Home')
     for (let i = 0; i < 3; i++) await page.press('ArrowDown')
     check('after three steps', await page.chosen(), '3')
     await page.press('k')
@@ -84,6 +89,7 @@ const scenarios: Readonly<Record<string, (page: Page, check: Check) => Promise<v
     check('one node is hidden', (await page.text('#count')) !== '5000 of 5000 steps', true)
   },
   'a click shows the step, its changes and the states': async (page, check) => {
+    await page.press('Home')
     await page.click('#step-4')
     check('the chosen step', await page.chosen(), '5')
     check('the panel', (await page.text('#step h2')).startsWith('5. '), true)
@@ -96,6 +102,7 @@ const scenarios: Readonly<Record<string, (page: Page, check: Check) => Promise<v
     check('the other one', (await page.attribute('html', 'data-theme')) !== first, true)
   },
   'hostile texts stay texts': async (page, check) => {
+    await page.press('Home')
     check('no element of theirs', await page.count('#hostile'), 0)
     check('no script of theirs', await page.evaluate('window.hostile === undefined'), true)
   },
