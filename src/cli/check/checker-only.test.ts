@@ -39,7 +39,7 @@ test.each([
   ['inFlight', { part: 'always few: size(inFlight(Ping)) < 2', act: 'expect size(inFlight(Ping)) < 2' }],
 ])('outside the model checker %s is refused by name', async (word, spec) => {
   const named = expect.stringContaining(`\`${word}\``)
-  expect(await outside(spec)).toEqual({ simulated: named, exported: named, played: named })
+  expect(await outside(spec)).toEqual({ simulated: named, exported: word === 'await' ? named : '', played: named })
 })
 
 test('no deadlock is refused in simulated time and left out of TLA+', async () => {

@@ -7,11 +7,12 @@ export type Rename = (node: NodeId) => NodeId
 
 /** A value with its nodes renamed. If none of them changes, it is the same object. */
 export function renamed(shape: Shape, value: Value, to: Rename): Value {
+  if (value === null) return null
   switch (shape.kind) {
     case 'node':
       return to(value as NodeId)
     case 'option':
-      return value === null ? null : renamed(shape.of, value, to)
+      return renamed(shape.of, value, to)
     case 'list':
     case 'set': {
       const { items } = value as List<Value>
