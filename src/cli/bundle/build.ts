@@ -1,6 +1,6 @@
 /*
  * A step of the build. It joins the modules of `muster check` into one script, runs some small checks, and keeps the bytecode that V8
- * compiled for them. It then redirects the compiled `only-check.js` to the bundle. The compiler writes that file anew, so a stale
+ * compiled for them. It then redirects the compiled `only-check.js` to the bundle. The compiler overwrites that file, so a stale
  * bundle never runs.
  */
 
