@@ -1,11 +1,19 @@
+import { existsSync } from 'node:fs'
 import { boothCodes } from '../formats/booth/codes.ts'
 import { cibCodes } from '../formats/cib/codes.ts'
 import { confCodes } from '../formats/codes.ts'
 import { codes } from '../lang/codes.ts'
 import { traceCodes } from '../trace/codes.ts'
 
-/** `muster explain MU030`: prints the meaning of a diagnostic code, for the language with a wrong and a corrected example. */
-export async function run(code: string): Promise<number> {
+/** `muster explain`: takes one diagnostic code, or files. A file whose name looks like a code is a file. */
+export async function run(targets: readonly string[]): Promise<number> {
+  const [only = ''] = targets
+  if (targets.length === 1 && /^[a-z]+\d+$/i.test(only) && !existsSync(only)) return explainCode(only)
+  return await (await import('./explain-files.ts')).explainFiles(targets)
+}
+
+/** Prints the meaning of a diagnostic code, for the language with a wrong and a corrected example. */
+function explainCode(code: string): number {
   const wanted = code.toUpperCase()
   const known = codes[wanted]
   if (known) {

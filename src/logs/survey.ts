@@ -1,11 +1,12 @@
 import type { NodeId } from '../core/machine.ts'
 import type { LogLine } from '../formats/corosync-log.ts'
+import { messageOf } from '../formats/corosync-messages.ts'
 import { millisecondsOf, timeIn } from '../formats/log-times.ts'
 import { longestLine } from '../formats/text-lines.ts'
 import { type LoggedLine, type LogText, linesOf } from './lines.ts'
 import { reversed } from './reversed.ts'
 import { entryReader, type FileEntries } from './timeline/read.ts'
-import { whoWrites } from './who.ts'
+import { candidatesOf, whoWrites, writerOf } from './who.ts'
 
 /** The lines of one host in a file, and how they are to be read. */
 export interface HostLog {
@@ -23,6 +24,8 @@ export interface HostLog {
   readonly node: NodeId | undefined
   readonly maybe: ReadonlySet<NodeId> | undefined
   readonly others: ReadonlySet<NodeId>
+  /** The line from which `node` holds, if corosync ran under another id or with other stored state before. */
+  readonly since: number | undefined
   /** The log has `MAIN` messages, so it would show a process start. */
   readonly tellsStarts: boolean
   /** The file has no line of corosync. */
@@ -84,9 +87,10 @@ export async function survey(text: LogText, note?: (text: string) => void): Prom
     shared: named.length > 1 || (named.length === 1 && hosts.has(undefined)),
     twice: [...one.caught].some(said => one.plain.has(said)),
     newestFirst: one.falls > one.rises,
-    node: one.who.node(),
-    maybe: one.who.maybe(),
-    others: one.who.others,
+    node: writerOf(one.who.identity()),
+    maybe: candidatesOf(one.who.identity()),
+    others: one.who.identity().peers,
+    since: one.falls > one.rises ? undefined : one.who.identity().since,
     tellsStarts: one.tellsStarts,
     ringless,
     programs,
@@ -115,7 +119,8 @@ function look(line: LoggedLine, found: LogLine, hosts: Map<string | undefined, L
   if (hosts.size >= mostHosts && !hosts.has(found.host)) return
   const known = hosts.get(found.host) ?? first(found.host)
   hosts.set(found.host, known)
-  known.who.hear(found)
+  const message = messageOf(found)
+  if (message) known.who.hear(message, line.number)
   known.lines++
   known.first ??= line.text
   known.last = line.text
@@ -152,6 +157,7 @@ export function linesIn(log: HostLog): AsyncGenerator<LoggedLine[]> {
     if (line.text === '') return log.hasRest
     if (!found) return line.gap || !log.shared || log.host === undefined || line.text.slice(0, 120).includes(log.host)
     if (log.shared && found.host !== log.host) return false
+    if (line.number < (log.since ?? 0)) return false
     return !(log.twice && found.caught)
   }
   async function* own(): AsyncGenerator<LoggedLine[]> {

@@ -1,75 +1,84 @@
 import type { NodeId } from '../core/machine.ts'
-import type { LogLine } from '../formats/corosync-log.ts'
+import { idsIn, type Message, nodeOf, sequenceOf } from '../formats/corosync-messages.ts'
 import { readRing } from '../runtime/ring/ring-name.ts'
 
-/** Messages that identify their writer: its initial ring, a ring with a single member, and its own id in votequorum. */
-const own: readonly (readonly [subsystem: string, pattern: RegExp, read: (text: string) => NodeId | undefined])[] = [
-  ['TOTEM', /^Created or loaded sequence id (\S+) for this ring\./, ring => readRing(ring)?.rep],
-  ['QUORUM', /^(?:Sync members|Members)\[1\]: (\d+)\s*$/, nodeOf],
-  ['VOTEQ', /^(?:lowest|highest) node id: \d+ us: (\d+)\s*$/, nodeOf],
-]
-const members = /^(?:Sync members|Members)\[(\d+)\]:((?: \d+)+)\s*$/
-/** A node that is named in one of these messages is not the writer. */
-const others = /^(?:Sync left\[\d+\]:|.*\bleft:|Failed to receive the leave message. failed:)((?: \d+)+)\s*$/
-const linked = /^(?:rx|link|host): host: (\d+) (?:link: \d+ is (?:up|down)|has no active links|\(\w+\) best link)/
-const joined = /(?:^Sync joined\[\d+\]:|joined:)((?: \d+)+)/
-
-/** A node id is 32 bits wide and never 0. */
-export function nodeOf(text: string | undefined): NodeId | undefined {
-  const id = text === undefined || text.length > 10 ? 0 : Number(text)
-  return id >= 1 && id <= 0xffff_ffff ? id : undefined
+/** What a log shows about the node that wrote it. */
+export interface Identity {
+  /** The line of the last process start with another node id or without stored state. */
+  readonly since?: number
+  /** The id that a line states: of the initial ring, of a ring with a single member, or in votequorum's own record. */
+  stated?: NodeId | undefined
+  /** The nodes that are in every member list, and those that are logged as peers. */
+  always?: ReadonlySet<NodeId> | undefined
+  readonly peers: Set<NodeId>
 }
 
-export function idsIn(text: string | undefined): NodeId[] {
-  return text === undefined ? [] : text.split(' ').flatMap(one => nodeOf(one) ?? [])
-}
+/** The sequence number of the first ring of a node that has no stored state. */
+const firstSequence = 5
 
-/** Infers which node wrote a log, from a message that identifies it, or by eliminating the nodes that it logs as peers. */
+/**
+ * Infers which node wrote a log. The inference begins again where corosync starts under another node id, or without its stored
+ * ring sequence, as after the package's default configuration or a new setup.
+ */
 export function whoWrites(): {
-  readonly hear: (line: LogLine) => void
-  readonly node: () => NodeId | undefined
-  /** The candidates for the writer, or `undefined` if the log has no member list. */
-  readonly maybe: () => ReadonlySet<NodeId> | undefined
-  /** The nodes that the log names as peers. */
-  readonly others: ReadonlySet<NodeId>
+  readonly hear: (message: Message, line: number) => void
+  readonly identity: () => Identity
 } {
-  let node: NodeId | undefined
-  let always: Set<NodeId> | undefined
-  let last: readonly NodeId[] = []
-  let came: readonly NodeId[] = []
-  const strangers = new Set<NodeId>()
+  let now: Identity = { peers: new Set() }
+  /** The line of a process start whose first ring is still to come. */
+  let started: number | undefined
+  let highest = 0
+  let members: readonly NodeId[] = []
+  let joined: readonly NodeId[] = []
 
-  function hear({ subsystem, said }: LogLine): void {
-    if (node !== undefined) return
-    for (const [of, pattern, read] of own) {
-      if (of === subsystem) node ??= read(pattern.exec(said)?.[1] ?? '')
-    }
-    for (const id of idsIn(others.exec(said)?.[1])) strangers.add(id)
-    const link = subsystem === 'KNET' ? nodeOf(linked.exec(said)?.[1]) : undefined
-    if (link !== undefined) strangers.add(link)
-    const [, count, listed] = members.exec(said) ?? []
-    const all = idsIn(listed)
-    // A truncated list does not show which nodes are absent.
-    if (count !== undefined && all.length === Number(count)) {
-      always = new Set(always ? all.filter(id => always?.has(id)) : all)
-      last = all
-    }
-    const joins = joined.exec(said)
-    if (joins) came = idsIn(joins[1])
-    // On its first ring a node may log itself as joined. On a later ring, all joining nodes are peers.
-    if (came.length === 0 || came.length >= last.length || !came.every(id => last.includes(id))) return
-    for (const id of came) strangers.add(id)
-    came = []
+  function renew(since: number, stated: NodeId | undefined): void {
+    now = { since, peers: new Set(), stated }
+    highest = 0
   }
-  const maybe = () => always && new Set([...always].filter(id => !strangers.has(id)))
-  return {
-    hear,
-    maybe,
-    others: strangers,
-    node: () => {
-      if (node !== undefined) return node
-      const left = maybe()
-      return left?.size === 1 ? [...left][0] : undefined
-    },
+
+  function state(id: NodeId | undefined): void {
+    if (id === undefined) return
+    const differs = now.stated === undefined ? candidatesOf(now)?.has(id) === false : now.stated !== id
+    if (differs && started !== undefined) renew(started, id)
+    now.stated ??= id
   }
+
+  function hear({ kind, values = [], whole }: Message, line: number): void {
+    const [first, second, third] = values
+    const peers = (text: string | undefined) => idsIn(text).map(id => now.peers.add(id))
+    if (kind === 'start') started = line
+    else if (kind === 'loaded') state(readRing(first ?? '')?.rep)
+    else if (kind === 'ownId') state(nodeOf(first))
+    else if (['linkUp', 'linkDown', 'noLinks', 'bestLink', 'leaveMissed'].includes(kind) && started === undefined)
+      peers(first)
+    else if (kind === 'syncLeft') peers(second)
+    else if (kind === 'syncJoined') joined = idsIn(second)
+    else if (kind === 'formed' && first !== undefined) {
+      const sequence = sequenceOf(first)
+      if (started !== undefined && sequence <= firstSequence && highest >= sequence) renew(started, idsIn(second)[0])
+      highest = Math.max(highest, sequence)
+      peers(third)
+      joined = idsIn(second)
+    } else if ((kind === 'members' || kind === 'syncMembers') && whole && idsIn(second).length === Number(first)) {
+      members = idsIn(second)
+      if (members.length === 1) state(members[0])
+      if (kind === 'members') started = undefined
+      now.always = new Set(members.filter(id => now.always?.has(id) ?? true))
+    }
+    // On its first ring a node logs itself as joined. On a later ring, all joining nodes are peers.
+    if (joined.length === 0 || joined.length >= members.length || !joined.every(id => members.includes(id))) return
+    peers(joined.join(' '))
+    joined = []
+  }
+  return { hear, identity: () => now }
+}
+
+/** The candidates for the writer, or `undefined` if the log has no member list. */
+export function candidatesOf({ always, peers }: Identity): ReadonlySet<NodeId> | undefined {
+  return always && new Set([...always].filter(id => !peers.has(id)))
+}
+
+export function writerOf(identity: Identity): NodeId | undefined {
+  const candidates = candidatesOf(identity)
+  return identity.stated ?? (candidates?.size === 1 ? [...candidates][0] : undefined)
 }

@@ -8,6 +8,7 @@ import {
 } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import type { CorosyncConf } from '../../../src/formats/corosync-conf.ts'
+import { timeIn } from '../../../src/formats/log-times.ts'
 import type { TProgram } from '../../../src/lang/typed.ts'
 import { machineConfigs } from '../../../src/runtime/control/configure.ts'
 import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
@@ -61,6 +62,8 @@ export async function logLawsOf(program: TProgram): Promise<Laws | undefined> {
 }
 
 const started = rec({ kind: 'LogStart' }) as Named
+/** No run logs one of these twice with one timestamp. */
+const oncePerRing = ['LogFormed', 'LogStart']
 /** These signals end a node's messages about a ring. */
 const lastOfRing = ['LogMembers', 'LogSynced', 'LogFormed']
 
@@ -81,6 +84,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
   const kept = new Map<NodeId, MergedItem[]>()
   let state: MachineState = laws.initial(context)
   let judged = 0
+  let repeated = 0
   /** Reports of restarts that were not logged, but without which a line would violate a property. */
   const hidden: string[] = []
   const silent = new Set(all.filter(one => one.tellsStarts === false).map(({ node }) => node))
@@ -90,7 +94,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
     lines: tallies.reduce((sum, one) => sum + one.lines, 0),
     nodes: all.map(({ node }) => node).sort((a, b) => a - b),
     laws: laws.name,
-    notes: [...notes, ...notesOf(tallies, conf)],
+    notes: [...notes, ...(repeated > 0 ? [`lines next to repeated ones: ${repeated}`] : []), ...notesOf(tallies, conf)],
   })
 
   if (conf) hear(optionsOf(conf), 0)
@@ -102,7 +106,7 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
       }
       const before = state
       const breaks = hear(item.signal, item.node, () => `${item.file}:${item.line}:${item.column}`)
-      if (breaks && startExplains(before, item)) continue
+      if (breaks && (repetitionExplains(before, item) || startExplains(before, item))) continue
       if (breaks) return { judgement: 'rejected', rejection: rejectionOf(item, breaks, kept), ...coverage() }
       keep(item)
       if (item.signal.kind !== gap.kind) judged++
@@ -123,6 +127,26 @@ export async function judgeLogs(all: readonly NodeLogs[], laws: Laws, conf?: Cor
         return { law: effect.property, ...(site && { site }) }
       }
     return undefined
+  }
+  /** A line that was copied twice can contradict itself or a later line. It is then taken for a gap, after which checking resumes. */
+  function repetitionExplains(before: MachineState, item: MergedItem & { readonly signal: Named }): boolean {
+    // Other messages may recur within a millisecond, so their repetition excuses no later line.
+    const earlier = (kept.get(item.node) ?? []).slice(-mostKept)
+    const compared = earlier.filter(
+      one => 'signal' in one && (oncePerRing.includes(one.signal.kind) || one.signal.kind === item.signal.kind),
+    )
+    const recent = [...compared, item].map(one => ('text' in one ? one.text : undefined))
+    // Without a timestamp, equal lines need not be copies.
+    const isCopy = (text: string | undefined, i: number) =>
+      text !== undefined && recent.indexOf(text) < i && timeIn(text) !== undefined
+    const counts = (i: number) =>
+      i === compared.length || oncePerRing.includes((compared[i] as typeof item).signal.kind)
+    if (!recent.some((text, i) => counts(i) && isCopy(text, i))) return false
+    state = before
+    hear(gap, item.node)
+    keep(item)
+    repeated++
+    return true
   }
   /** Tests whether a restart since the node's last ring explains the line. A log without `MAIN` messages would not show one. */
   function startExplains(before: MachineState, item: MergedItem & { readonly signal: Named }): boolean {

@@ -1,11 +1,10 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
-import { rec } from '../../../src/core/value.ts'
-import type { LogLine } from '../../../src/formats/corosync-log.ts'
+import { setOf } from '../../../src/core/value.ts'
+import { type Message, messageOf } from '../../../src/formats/corosync-messages.ts'
 import { maxNodes } from '../../../src/formats/nodelist-options.ts'
 import { longestLine } from '../../../src/formats/text-lines.ts'
 import type { LoggedLine } from '../../../src/logs/lines.ts'
-import { olderWords } from './older-words.ts'
-import { type ListName, listNames, listSignal, nodesOf, type Word, words } from './vocabulary.ts'
+import { listSignals, named, nodesOf, signals } from './signals.ts'
 
 /** A log line, translated into a signal for the monitor. */
 export interface HeardLine {
@@ -13,6 +12,8 @@ export interface HeardLine {
   readonly line: number
   readonly column: number
   readonly said: string
+  /** The whole line, with its time. */
+  readonly text?: string
 }
 
 /** A parse error in a log, with its position. */
@@ -33,12 +34,8 @@ export interface LogTally {
   open: boolean
 }
 
-const list = /^(Sync members|Sync joined|Sync left|Members)\[(\d{1,9})\]:((?: \d+)*)(\\?)\s*$/
 /** Matches a membership message that a terminal has truncated. */
 const endless = /was formed\.(?: M(?!embers$)\w*| Members [jl]\w*)?$/
-const bySubsystem: ReadonlyMap<string, readonly Word[]> = new Map(
-  words.map(({ subsystem }) => [subsystem, [...words, ...olderWords].filter(one => one.subsystem === subsystem)]),
-)
 
 /**
  * Translates the lines of one log into the signals of `spec/totem/properties/logs.mu`. Other messages are skipped. A line is an
@@ -56,7 +53,7 @@ export function listener(): {
   function missing(number: number): HeardLine {
     tally.gaps++
     open = undefined
-    return { signal: rec({ kind: 'LogGap' }) as Named, line: number, column: 1, said: 'lines are missing' }
+    return { signal: named('LogGap'), line: number, column: 1, said: 'lines are missing' }
   }
 
   function hear(line: LoggedLine): HeardLine | LogFault | undefined {
@@ -67,7 +64,8 @@ export function listener(): {
     return one
   }
 
-  function listen({ number, found, gap, short, cut, open: unfinished }: LoggedLine): HeardLine | LogFault | undefined {
+  function listen(line: LoggedLine): HeardLine | LogFault | undefined {
+    const { number, text, found, gap, short, cut, open: unfinished } = line
     if (gap) return missing(number)
     if (!found) return undefined
     tally.ofCorosync++
@@ -81,60 +79,42 @@ export function listener(): {
         }
       host = found.host
     }
-    const heard = (signal: Named): HeardLine => ({ signal, line: number, column: found.column, said: found.said })
-    if (cut && found.said.length > 0 && knows(found)) return fault(`it is longer than ${longestLine} bytes`)
-    if (found.subsystem === 'QUORUM' && listNames.some(name => found.said.startsWith(`${name}[`))) {
-      const made = takeList(found.said)
+    const heard = (signal: Named): HeardLine => ({ signal, line: number, column: found.column, said: found.said, text })
+    const message = messageOf(found)
+    const [list, translate] = message ? [listSignals[message.kind], signals[message.kind]] : []
+    if (message && list !== undefined) {
+      const made = takeList(list, message)
       if (made === 'cut off' || (typeof made === 'string' && short)) return missing(number)
       return typeof made === 'string' ? fault(made) : made && heard(made)
     }
-    const made = readWord(found, short, heard, fault)
-    return made && 'error' in made && (short || unfinished || endless.test(found.said)) ? missing(number) : made
+    if (!message || !translate) return undefined
+    if (cut) return fault(`it is longer than ${longestLine} bytes`)
+    const signal = message.whole && message.values ? translate(message.values, short) : undefined
+    if (signal !== undefined) return signal ? heard(signal) : undefined
+    return short || unfinished || endless.test(found.said) ? missing(number) : fault(`expected "${message.form}"`)
   }
 
   /** Returns the signal of a complete list, an error message, or `undefined` if the list continues. */
-  function takeList(said: string): Named | string | undefined {
-    const parts = list.exec(said)
-    const ids = nodesOf(parts?.[3])
+  function takeList(name: string, { values, whole }: Message): Named | string | undefined {
+    const [count, listed, continues] = (whole && values) || []
+    const ids = nodesOf(listed)
     // The line was truncated within an id, which now looks like a duplicate.
-    if (parts && !ids && nodesOf(parts[3]?.replace(/ \d+$/, ''))) return 'cut off'
-    if (!parts || !ids) return 'expected a list as in "Members[2]: 1 3"'
-    const [name, total] = [parts[1] as ListName, Number(parts[2])]
+    if (!ids && nodesOf(listed?.replace(/ \d+$/, ''))) return 'cut off'
+    if (count === undefined || !ids) return 'expected a list as in "Members[2]: 1 3"'
+    const total = Number(count)
     if (total > maxNodes) return `corosync supports at most ${maxNodes} nodes`
     const before = open && open.name === name && open.total === total ? open.ids : []
     open = undefined
     // The list holds the ids that were read, whatever count the line announces.
     const all = [...before, ...ids]
-    if (parts[4] === '\\' && all.length < total) {
+    if (continues && all.length < total) {
       open = { name, total, ids: all }
       return undefined
     }
     if (all.length < total && new Set(all).size === all.length) return 'cut off'
     if (all.length !== total || new Set(all).size !== total)
       return `it announces ${total} nodes and lists ${all.length}`
-    return listSignal(name, all)
+    return named(name, { members: setOf(all) })
   }
   return { hear, tally }
-}
-
-function knows({ subsystem, said }: LogLine): boolean {
-  return (bySubsystem.get(subsystem) ?? []).some(({ begins }) => said.startsWith(begins))
-}
-
-function readWord(
-  { subsystem, said }: LogLine,
-  short: boolean,
-  heard: (signal: Named) => HeardLine,
-  fault: (error: string) => LogFault,
-): HeardLine | LogFault | undefined {
-  let expected: string | undefined
-  for (const { begins, form, pattern, says } of bySubsystem.get(subsystem) ?? []) {
-    if (!said.startsWith(begins)) continue
-    const parts = pattern.exec(said)
-    const signal = parts ? says(parts.slice(1), short) : undefined
-    if (signal) return heard(signal)
-    if (signal === null) return undefined
-    expected ??= form
-  }
-  return expected === undefined ? undefined : fault(`expected "${expected}"`)
 }

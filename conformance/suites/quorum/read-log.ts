@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import { logLine } from '../../../src/formats/corosync-log.ts'
+import { idsIn, messageOf } from '../../../src/formats/corosync-messages.ts'
 
 /** A votequorum event in one node's debug log. `at` is in milliseconds since 1970; the log is read as UTC. */
 export type LogEntry = { readonly at: number } & (
@@ -43,34 +44,25 @@ export function readLog(text: string, year: number): LogEntry[] {
     const [, month = '', ...rest] = time
     const [day, hour, minute, second, ms] = rest.map(Number)
     const at = Date.UTC(year, months.indexOf(month), day, hour, minute, second, ms)
-    const { subsystem, said } = found
-    const numbers = (said.match(/\d+/g) ?? []).map(Number)
-    const [first = 0, second_ = 0, third = 0, fourth = 0] = numbers
-    if (said.startsWith('Corosync Cluster Engine')) entries.push({ at, kind: 'start' })
-    else if (said.startsWith('Sync members[')) entries.push({ at, kind: 'ring', members: numbers.slice(1) })
-    else if (said.startsWith('sending initial status') && subsystem === 'VOTEQ') answering = true
-    else if (said.startsWith('sending quorum notification to (nil)')) notifying = true
-    else if (said.startsWith('Sending nodelist callback') && !answering)
-      entries.push({ at, kind: 'turn', ring: said.slice(said.lastIndexOf(' ') + 1) })
-    else if (said.startsWith('Sending quorum callback')) {
+    const { kind, values = [] } = messageOf(found) ?? {}
+    const [first = 0, second_ = 0, third = 0, fourth = 0] = values.map(Number)
+    if (kind === 'start' || kind === 'exit') entries.push({ at, kind: 'start' })
+    else if (kind === 'syncMembers') entries.push({ at, kind: 'ring', members: idsIn(values[1]) })
+    else if (kind === 'initialStatus') answering = true
+    else if (kind === 'notification') notifying = true
+    else if (kind === 'nodelistCallback' && !answering) entries.push({ at, kind: 'turn', ring: values[0] ?? '' })
+    else if (kind === 'quorumCallback') {
       if (notifying && !answering) entries.push({ at, kind: 'told', quorate: first === 1 })
       answering = false
       notifying = false
-    } else if (said.startsWith('Committing synchronization for corosync vote quorum'))
-      entries.push({ at, kind: 'activate' })
-    else if (said.startsWith('got nodeinfo message')) from = first
-    else if (said.startsWith('nodeinfo message['))
-      entries.push({
-        at,
-        kind: 'heard',
-        from,
-        about: first,
-        info: { votes: second_, expected: third, flags: fourth },
-      })
-    else if (said.startsWith('got reconfigure message')) entries.push({ at, kind: 'changed', from: first })
-    else if (said.startsWith('Node was shut down by')) entries.push({ at, kind: 'shut down' })
-    else if (said.startsWith('total_votes=')) entries.push({ at, kind: 'counted', nodes: new Map() })
-    else if (/^node \d+ state=/.test(said)) {
+    } else if (kind === 'votesCommitted') entries.push({ at, kind: 'activate' })
+    else if (kind === 'nodeinfoFrom') from = first
+    else if (kind === 'nodeinfo')
+      entries.push({ at, kind: 'heard', from, about: first, info: { votes: second_, expected: third, flags: fourth } })
+    else if (kind === 'reconfigure') entries.push({ at, kind: 'changed', from: first })
+    else if (kind === 'signalled') entries.push({ at, kind: 'shut down' })
+    else if (kind === 'totalVotes') entries.push({ at, kind: 'counted', nodes: new Map() })
+    else if (kind === 'nodeVotes' && values.length > 0) {
       const last = entries.at(-1)
       if (last?.kind === 'counted')
         (last.nodes as Map<NodeId, string>).set(first, shownNode(second_ === 1, third, fourth))

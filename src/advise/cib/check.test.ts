@@ -115,7 +115,7 @@ test.each<[string, Parts, RegExp]>([
     { constraints: location('cli-ban-a', 'web', 'a') + location('cli-ban-b', 'web', 'b') },
     /^error allRun: .* run pcs resource clear web.*\nwarning cleared/,
   ],
-  ['a disabled resource', { resources: dummy('web', { 'target-role': 'Stopped' }) }, /^$/],
+  ['a disabled resource', { resources: dummy('web', { 'target-role': 'Stopped' }) }, /^note managed: web is disabled/],
   [
     'a disabled member',
     { resources: `<group id="g">${dummy('ip', { 'target-role': 'Stopped' })}${two}</group>` },

@@ -33,6 +33,7 @@ import { type Bounds, type EarlyResults, searchCluster } from './search/cluster-
 import { newTally, type Tally } from './search/reactor.ts'
 import { searchFindings } from './search-findings.ts'
 import { Subject } from './subject.ts'
+import { switchedOffFindings } from './switched-off.ts'
 import { ticketFindings } from './tickets.ts'
 import { timeoutFindings } from './timeouts.ts'
 import { Trials } from './trials.ts'
@@ -90,6 +91,7 @@ export async function checkCib(
   const explored = { ...search.explored, overview }
   const staticChecks = [
     leftoverFindings,
+    switchedOffFindings,
     ineffectiveFindings,
     contradictionFindings,
     ignoredFindings,

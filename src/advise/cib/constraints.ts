@@ -37,6 +37,7 @@ export function constraintFindings(subject: Subject, survey: Survey): readonly C
       subject,
     ),
     ...withoutColocation(subject, survey),
+    ...mandatory.flatMap(one => orderedOnStart(one, subject)),
   ]
 }
 
@@ -99,6 +100,34 @@ function reversedColocation(one: Colocation, subject: Subject): CibFinding {
     meaning,
     `colocate ${primary} with ${dependent} instead`,
   )
+}
+
+/** A resource that runs with the promoted instance, and waits only for its start, may start before the promotion. */
+function orderedOnStart(one: Colocation, subject: Subject): CibFinding[] {
+  const [primary, dependent] = subject.ends(one)
+  if (one.primary.role !== promoted || one.dependent.role === promoted) return []
+  const bound = subject.boundTo(dependent)
+  if (
+    subject.orders.some(
+      order => order.firstTask === 'promote' && subject.ends(order)[0] === primary && bound.has(subject.ends(order)[1]),
+    )
+  )
+    return []
+  const order = subject.orders.find(
+    it =>
+      it.firstTask === 'start' && it.nextTask === 'start' && subject.ends(it).join() === [primary, dependent].join(),
+  )
+  if (!order) return []
+  const meaning = `${order.name} waits only for the start of ${primary}, so ${dependent} may start before the promotion.`
+  return [
+    finding(
+      'warning',
+      'ordered',
+      subject.lines(order.name),
+      meaning,
+      `order promote ${primary} then start ${dependent}`,
+    ),
+  ]
 }
 
 function withoutOrder(mandatory: readonly Colocation[], subject: Subject): CibFinding[] {

@@ -41,6 +41,12 @@ function withoutRole(element: Element, { resources }: Subject): CibFinding[] {
   return needPromotion.flatMap(id => {
     const one = resources.get(id || '')
     if (!one || isPromotable(outermost(one))) return []
+    if (element.name === 'rsc_order' && id === a.then && a['then-action'] === undefined)
+      return noEffect(
+        element,
+        `${a['first-action']} also applies to ${id}, which has no action of its own and is not promotable`,
+        `use start or stop as the action of ${id}`,
+      )
     const plain = element.name === 'rsc_order' ? `use start or stop as the action of ${id}` : `remove the role of ${id}`
     const remedy = isClone(outermost(one)) ? `set promotable=true for ${outermost(one).id}, or ${plain}` : plain
     return noEffect(element, `it refers to the Promoted role of ${id}, which is not promotable`, remedy)

@@ -17,7 +17,9 @@ export function confText(check: ConfCheck, ink: Colours = terminal()): string {
   const lines = [`${ink.bold(file)}  ${mark}  ${ink.dim(scope)}`]
   if (check.corosync2) lines.push('  this is a file for corosync 2, and is checked as such; corosync 3 refuses it')
   if (check.corosync2?.assumption) lines.push(`  ${check.corosync2.assumption}`)
-  for (const line of check.survival ? survivalText(check.survival) : []) lines.push(`  ${line}`)
+  // The summary of a single node assumes that its own votes suffice.
+  const isContradicted = check.survival?.nodes === 1 && check.findings.some(one => one.severity === 'error')
+  for (const line of check.survival && !isContradicted ? survivalText(check.survival) : []) lines.push(`  ${line}`)
   for (const finding of findings)
     lines.push(
       ...(finding.accepted === undefined

@@ -107,6 +107,10 @@ function ofLinks(lines: readonly [Line, ...Line[]]): readonly Trouble[] {
     if (/^status ?= .*FAULTY/.test(at.text))
       found.push(trouble('error', at, `Ring ${link} is faulty.`, 'repair its network, then corosync-cfgtool -r'))
     else if (/^status ?= .*no faults/.test(at.text)) found.push(trouble('note', at, `Ring ${link} has no faults.`))
+    else if (/^status ?= OK$/.test(at.text))
+      found.push(
+        trouble('note', at, `The status of link ${link} is OK. Over udpu that says nothing of the other nodes.`),
+      )
     else if (/^status ?= /.test(at.text))
       found.push(trouble('open', at, `The state of link ${link} is not understood.`, 'corosync-cfgtool -s, without -b'))
     if (/^(?:addr|id) ?= (?:127\.|::1$)/.test(at.text))

@@ -8,6 +8,9 @@ export const tour: Verb = new Verb(
   .option(...json)
   .action(async options => setExitCode((await import('../tour/tour.ts')).run(options)))
 
-export const explain: Verb = new Verb('explain <code>', 'explain a diagnostic code', 'muster explain MU012').action(
-  async code => setExitCode((await import('../explain.ts')).run(code)),
-)
+export const explain: Verb = new Verb(
+  'explain <targets...>',
+  'explain logs, status outputs and support archives, or a diagnostic code',
+  'muster explain messages status.txt',
+  'muster explain MU012',
+).action(async targets => setExitCode((await import('../explain.ts')).run(targets)))

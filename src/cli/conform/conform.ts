@@ -65,6 +65,16 @@ async function conformFiles(
   const plain = options.map !== undefined || files.some(isPlainTrace)
   const kinds = files.map(file => (plain ? 'trace' : kindOf(file)))
   const [kind = 'trace'] = kinds
+  const statuses = files.filter((file, i) => kinds[i] === 'trace' && hasStatus(file))
+  if (statuses.length > 0 && kinds.includes('log') && !options.json) {
+    const code = await conformFiles(
+      files.filter(one => !statuses.includes(one)),
+      options,
+      nameOf,
+    )
+    process.stdout.write((await import('../shared/status-report.ts')).statusReport(statuses, nameOf))
+    return code
+  }
   const other = kinds.findIndex(one => one !== kind)
   if (other >= 0) {
     const stray = files.find((file, i) => kinds[i] === 'trace' && notTrace(file) !== undefined)

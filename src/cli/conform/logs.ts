@@ -82,5 +82,10 @@ function withOpenNodes(judgement: LogJudgement, logSources: readonly Teller[]): 
     const [{ text, host } = { text: { file: '' }, host: undefined }] = logs
     return `properties that depend on the log being from node ${node}: ${host ?? text.file} may be ${maybe.length === 0 || maybe.length > 6 ? 'another one' : maybe.join(' or ')}`
   })
-  return { ...judgement, notes: [...judgement.notes, ...notes] }
+  const earlier = logSources.flatMap(({ logs }) => logs.filter(({ since }) => since !== undefined))
+  const skipped = earlier.map(
+    ({ text, since }) =>
+      `corosync's lines before ${text.file}:${since}, where it starts with another node id or without its stored state`,
+  )
+  return { ...judgement, notes: [...judgement.notes, ...notes, ...skipped] }
 }

@@ -3,6 +3,7 @@ import { setFlagsFromString } from 'node:v8'
 import type { NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
+import { nodeOf } from '../../formats/corosync-messages.ts'
 import { archiveMembers } from '../../formats/input/archive-members.ts'
 import { headOf, piecesOf } from '../../formats/input/files.ts'
 import { keeper } from '../../logs/kept.ts'
@@ -11,7 +12,6 @@ import { sieved } from '../../logs/sieve.ts'
 import { survey } from '../../logs/survey.ts'
 import { type GivenLog, namesIn, type Teller, tellersOf } from '../../logs/tellers.ts'
 import { keepLatest } from '../../logs/timeline/latest.ts'
-import { nodeOf } from '../../logs/who.ts'
 
 export interface LogFile {
   readonly file: string

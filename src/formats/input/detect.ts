@@ -8,6 +8,7 @@ import { captureHead, isCapture } from '../pcap.ts'
 import { isDaemonLine } from '../program-line.ts'
 import { encodingOf, outputIn, textIn } from './decoded.ts'
 import { decompressedHeadOf, headOf, isPipe, statsOf } from './files.ts'
+import { fromMuster } from './muster-log.ts'
 import { plainLine } from './plain-line.ts'
 
 // Detects the kind of an input file. `files` reads files, `archive` walks tarballs and folders, and `decompressed` and `decoded` produce
@@ -155,6 +156,7 @@ export function isPlainTrace(file: string): boolean {
   if (/^\W*\{\s*"muster"\s*:/.test(head)) return false
   return head
     .split('\n')
+    .filter(line => fromMuster(line) === line)
     .some(line => /"event"\s*:\s*"/.test(line) && /"node"\s*:/.test(line) && !line.includes('"digest":'))
 }
 

@@ -1,13 +1,14 @@
 import { withoutEscapes } from '../ansi.ts'
 import { timeIn } from '../log-times.ts'
 import { fromJournal } from './journal.ts'
+import { fromMuster } from './muster-log.ts'
 
 const timeBehind = / {3,}(\d\d:\d\d:\d\d)\s*$/
 
-/** Restores a log line that was changed by a terminal, the journal's JSON, Markdown or a web browser. */
+/** Restores a log line that was changed by a terminal, Markdown or a web browser, or that was written as JSON. */
 export function plainLine(line: string): string {
   const uncoloured = withoutEscapes(line)
-  let text = fromJournal(uncoloured) ?? uncoloured
+  let text = fromMuster(fromJournal(uncoloured) ?? uncoloured)
   if (text.startsWith('`')) text = text.replace(/^`([^`]+)`\s*$/, '$1')
   const moved = timeBehind.exec(text)
   if (moved && timeIn(text.slice(0, moved.index)) === undefined) text = `${moved[1]} ${text.slice(0, moved.index)}`

@@ -76,11 +76,18 @@ function droppedAnswer([dropped]: Run, evidence: Evidence): DatedAnswer {
 function unreachableAnswer(run: Run, evidence: Evidence): DatedAnswer {
   const [{ node, at }] = run
   const lost = within(evidence.timeline, { kinds: ['quorum-lost'], node, from: at, until: at + minute })[0]
+  const [card] = within(evidence.timeline, { kinds: ['card-down'], node, from: at - minute, until: at })
   return {
     kind: 'quorum-device',
     ...dated(run[0]),
-    text: sentence(say(run[0])) + (lost ? ' Then it lost quorum.' : ''),
-    chain: [...links(evidence, 'trigger', run), ...inferred(links(evidence, 'decision', [lost]))],
-    unknown: ['Whether qnetd was down or cut off: see the log of corosync-qnetd.'],
+    text:
+      sentence(say(run[0]) + (card ? `, most likely because ${say(card)}` : '')) +
+      (lost ? ' Then it lost quorum.' : ''),
+    chain: [
+      ...inferred(links(evidence, 'trigger', [card])),
+      ...links(evidence, 'trigger', run),
+      ...inferred(links(evidence, 'decision', [lost])),
+    ],
+    unknown: card ? [] : ['Whether qnetd was down or cut off: see the log of corosync-qnetd.'],
   }
 }

@@ -4,7 +4,17 @@ import { listed } from '../../report/check-text.ts'
 import { type Entry, type EntryKind, sameHost } from '../timeline/entry.ts'
 import { say } from '../timeline/say.ts'
 import { lastOf, type Run, runsOf, within } from '../timeline/timeline.ts'
-import { type Answer, type DatedAnswer, dated, type Evidence, inferred, links, minute, sentence } from './answer.ts'
+import {
+  type Answer,
+  type DatedAnswer,
+  dated,
+  type Evidence,
+  inferred,
+  links,
+  minute,
+  sayStarted,
+  sentence,
+} from './answer.ts'
 import { type Commands, commandsFor } from './commands.ts'
 import type { Departure } from './fencings.ts'
 import { meaningOf } from './moves.ts'
@@ -31,7 +41,6 @@ const known: Partial<Record<EntryKind, Remark>> = {
   'timeouts-misfit': { kind: 'settings' },
   'no-fencing': {
     kind: 'settings',
-    more: () => ' Configure a fence device.',
     brings: ['blocked', 'unplaceable', 'unfenceable'],
   },
   'cannot-start': { kind: 'cluster', unknown: ({ value }) => `What to repair: see ${value}.` },
@@ -158,6 +167,22 @@ function remarkOn(run: Run, remark: Remark, evidence: Evidence): DatedAnswer {
   const waiting = [...new Set(brought.flatMap(({ resource }) => resource ?? []))]
   const lacks = entry.kind === 'inquorate' || entry.kind === 'quorum-lost'
   const back = lacks ? near(['quorum-gained'], lastOf(run).at, Number.POSITIVE_INFINITY)[0] : undefined
+  const waits = lacks && run.some(({ value }) => value === 'wait_for_all')
+  const unfenced = entry.kind === 'no-fencing'
+  const later = unfenced
+    ? within(evidence.timeline, {
+        kinds: ['operation-done'],
+        from: lastOf(run).at + 1000,
+        until: Number.POSITIVE_INFINITY,
+      })
+    : []
+  const started = later.filter(({ action }) => action === 'start').slice(0, 4)
+  const cure =
+    started.length > 0
+      ? ` That ended${started[0]?.told.time ? ` at ${started[0].told.time}` : ''}.${sayStarted(started)}`
+      : unfenced
+        ? ' Configure a fence device.'
+        : ''
   return {
     kind: remark.kind,
     ...dated(entry),
@@ -168,14 +193,19 @@ function remarkOn(run: Run, remark: Remark, evidence: Evidence): DatedAnswer {
         ? ` That holds up ${waiting.length > 4 ? `${waiting.length} resources` : listed(waiting)}.`
         : '') +
       (remark.more?.(entry) ?? '') +
+      cure +
+      (waits ? ' wait_for_all withholds quorum after a start until all nodes have been members at once.' : '') +
       (back ? ' It gained quorum later.' : ''),
     chain: [
       ...inferred(links(evidence, 'context', [cause])),
       ...links(evidence, 'trigger', run),
       ...links(evidence, 'decision', brought),
-      ...links(evidence, 'recovery', [back]),
+      ...links(evidence, 'recovery', [back, ...started]),
     ],
-    unknown: remark.unknown ? [remark.unknown(entry, commandsFor(entry, evidence))] : [],
+    unknown:
+      remark.unknown && !waits && !(back && entry.kind === 'inquorate')
+        ? [remark.unknown(entry, commandsFor(entry, evidence))]
+        : [],
   }
 }
 

@@ -27,7 +27,8 @@ export interface Episode {
   members?: readonly NodeId[]
   /** The final member list was logged. It follows the quorum state, so any change of quorum has been logged too. */
   settled?: true
-  quorum?: { readonly has: boolean; readonly told: Told }
+  /** With `apart`, quorum changed without a new ring, as when the expected votes are lowered or a device votes. */
+  quorum?: { readonly has: boolean; readonly told: Told; readonly apart?: true }
   ready?: Told
   /** The last recognised line of the episode. */
   end?: Told
@@ -90,6 +91,7 @@ export function episodes(): {
     if (what.kind !== 'members') named = []
     switch (what.kind) {
       case 'members': {
+        if (!what.begins && !of.ring && of.quorum?.apart) break
         if (what.begins) {
           if (now.ring) next()
           unsettled = undefined
@@ -120,7 +122,10 @@ export function episodes(): {
         of.failed = what.nodes
         break
       case 'quorum':
-        of.quorum = { has: what.has, told }
+        if (of.ready || (!of.ring && of.quorum?.apart)) {
+          note(what, told)
+          now.quorum = { has: what.has, told, apart: true }
+        } else of.quorum = { has: what.has, told }
         break
       case 'ready':
         // corosync logs failed nodes only if some left uncleanly, so by now the default is none.

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { LogLine } from '../../formats/corosync-log.ts'
-import { idsIn } from '../who.ts'
+import { idsIn, type MessageKind, messageOf } from '../../formats/corosync-messages.ts'
 
 /** The event that a corosync message reports, for the diagnosis of an incident. */
 export type Happening =
@@ -39,90 +39,73 @@ export type Happening =
   | { readonly kind: 'too big' }
   /** A redundant ring of corosync 2 was marked as faulty. */
   | { readonly kind: 'machine'; readonly text: string }
+  /** An error that needs no other line to be understood. `text` completes "Corosync on NODE …". */
+  | { readonly kind: 'error'; readonly text: string; readonly cure: string }
 
-type Reading = readonly [subsystem: string, pattern: RegExp, says: (groups: readonly string[]) => Happening]
+const error = (text: string, cure: string): Happening => ({ kind: 'error', text, cure })
+const formed = ([ring, joined, left]: Values): Happening => ({
+  kind: 'formed',
+  ring,
+  joined: idsIn(joined),
+  left: idsIn(left),
+})
+type Values = readonly (string | undefined)[]
 
-const readings: readonly Reading[] = [
-  ['MAIN', /^Corosync Cluster Engine \(?'?([\d.]+\w*)?.*start/, ([version = '']) => ({ kind: 'started', version })],
-  ['MAIN', /^Corosync Cluster Engine exiting(?: with status (\d+))?/, ([status]) => ({ kind: 'stopped', status })],
-  ['MAIN', /^Node was shut down by/, () => ({ kind: 'shut down', node: undefined })],
-  ['CFG', /^Node (\d+) was shut down by/, ([node]) => ({ kind: 'shut down', node: Number(node) })],
-  ['MAIN', /was not scheduled (?:\(@\d+\) )?for ([\d.]+) ms/, ([ms]) => ({ kind: 'stalled', ms: Number(ms) })],
-  ['TOTEM', /^Process pause detected for (\d+) ms/, ([ms]) => ({ kind: 'stalled', ms: Number(ms) })],
-  ['MAIN', /^Completed service synchronization/, () => ({ kind: 'ready' })],
-  [
-    'KNET',
-    /^(?:rx|link): host: (\d+) link: (\d+) is (up|down)/,
-    ([node, link, way]) => linked(node, link, way === 'up'),
-  ],
-  ['KNET', /^host: host: (\d+) has no active links/, ([node]) => ({ kind: 'unlinked', node: Number(node) })],
-  ['KNET', /^pmtud: possible MTU misconfiguration/, () => ({ kind: 'too big' })],
-  ['TOTEM', /^The network interface is down/, () => ({ kind: 'interface', up: false })],
-  ['TOTEM', /^The network interface \[.*\] is now up/, () => ({ kind: 'interface', up: true })],
-  [
-    'TOTEM',
-    /^Marking ringid (\d+) interface \S+ FAULTY/,
-    ([link]) => ({ kind: 'machine', text: `ring ${link} is marked as faulty` }),
-  ],
-  ['TOTEM', /^Token has not been received in (\d+) ms/, ([ms]) => ({ kind: 'late', ms: Number(ms) })],
-  [
-    'TOTEM',
-    /^A processor failed, forming new configuration(?:: token timed out \((\d+)ms\))?/,
-    ([timeout]) => ({ kind: 'lost', timeout: timeout === undefined ? undefined : Number(timeout) }),
-  ],
-  [
-    'TOTEM',
-    /^Retransmit List: ([\da-f ]*)/,
-    ([list = '']) => ({ kind: 'repeated', packets: list.trim().split(' ').slice(0, 50) }),
-  ],
-  ['TOTEM', /^FAILED TO RECEIVE/, () => ({ kind: 'deaf' })],
-  [
-    'TOTEM',
-    /^A (?:processor joined or left the membership and a )?new membership (?:\(([\w.:]+)\) )?was formed\.(?: Members(?: joined:((?: \d+)+))?(?: left:((?: \d+)+))?)?/,
-    ([ring, joined, left]) => ({ kind: 'formed', ring, joined: idsIn(joined), left: idsIn(left) }),
-  ],
-  [
-    'TOTEM',
-    /^Failed to receive the leave message\. failed:((?: \d+)+)/,
-    ([nodes]) => ({ kind: 'failed', nodes: idsIn(nodes) }),
-  ],
-  ['TOTEM', /(?:[Dd]igest does not match|invalid digest|[Ii]nvalid packet data)/, () => ({ kind: 'strange' })],
-  ['KNET', /(?:[Cc]rypto|decrypt|[Dd]igest).*(?:fail|invalid|not match)/, () => ({ kind: 'strange' })],
-  [
-    'QUORUM',
-    /^(Sync m|M)embers\[(\d+)\]:((?: \d+)+)/,
-    ([how, count, nodes]) => ({ kind: 'members', nodes: idsIn(nodes), count: Number(count), begins: how !== 'M' }),
-  ],
-  ['QUORUM', /^Sync joined\[\d+\]:((?: \d+)+)/, ([nodes]) => ({ kind: 'came', nodes: idsIn(nodes) })],
-  ['QUORUM', /^Sync left\[\d+\]:((?: \d+)+)/, ([nodes]) => ({ kind: 'gone', nodes: idsIn(nodes) })],
-  [
-    'QUORUM',
-    /^This node is within the (non-)?primary component/,
-    ([non]) => ({ kind: 'quorum', has: non === undefined }),
-  ],
-  [
-    'VOTEQ',
-    /^Waiting for all cluster members/,
-    () => ({ kind: 'waits', what: 'all nodes before it becomes quorate (wait_for_all)' }),
-  ],
-  [
-    'VOTEQ',
-    /^waiting for quorum device (\S+) poll(?: \(but maximum for (\d+) ms)?/,
-    ([name, limit]) => ({ kind: 'waits', what: `the quorum device (${name})`, ...(limit && { limit: Number(limit) }) }),
-  ],
-]
-
-function linked(node = '', link = '', up: boolean): Happening {
-  return { kind: 'link', node: Number(node), link: Number(link), up }
+const happenings: Partial<Record<MessageKind, (values: Values) => Happening>> = {
+  start: ([version = '']) => ({ kind: 'started', version }),
+  exit: ([status]) => ({ kind: 'stopped', status }),
+  signalled: () => ({ kind: 'shut down', node: undefined }),
+  shutDown: ([node]) => ({ kind: 'shut down', node: Number(node) }),
+  notScheduled: ([ms]) => ({ kind: 'stalled', ms: Number(ms) }),
+  paused: ([ms]) => ({ kind: 'stalled', ms: Number(ms) }),
+  synced: () => ({ kind: 'ready' }),
+  linkUp: ([node, link]) => ({ kind: 'link', node: Number(node), link: Number(link), up: true }),
+  linkDown: ([node, link]) => ({ kind: 'link', node: Number(node), link: Number(link), up: false }),
+  noLinks: ([node]) => ({ kind: 'unlinked', node: Number(node) }),
+  mtuMismatch: () => ({ kind: 'too big' }),
+  interfaceDown: () => ({ kind: 'interface', up: false }),
+  interfaceUp: () => ({ kind: 'interface', up: true }),
+  ringFaulty: ([link]) => ({ kind: 'machine', text: `ring ${link} is marked as faulty` }),
+  tokenLate: ([ms]) => ({ kind: 'late', ms: Number(ms) }),
+  tokenLost: ([timeout]) => ({ kind: 'lost', timeout: timeout === undefined ? undefined : Number(timeout) }),
+  retransmit: ([list = '']) => ({ kind: 'repeated', packets: list.split(' ').slice(0, 50) }),
+  receiveFailed: () => ({ kind: 'deaf' }),
+  formed,
+  formedBare: formed,
+  leaveMissed: ([nodes]) => ({ kind: 'failed', nodes: idsIn(nodes) }),
+  wrongDigest: () => ({ kind: 'strange' }),
+  undecryptable: () => ({ kind: 'strange' }),
+  syncMembers: ([count, nodes]) => ({ kind: 'members', nodes: idsIn(nodes), count: Number(count), begins: true }),
+  members: ([count, nodes]) => ({ kind: 'members', nodes: idsIn(nodes), count: Number(count), begins: false }),
+  syncJoined: ([, nodes]) => ({ kind: 'came', nodes: idsIn(nodes) }),
+  syncLeft: ([, nodes]) => ({ kind: 'gone', nodes: idsIn(nodes) }),
+  primary: () => ({ kind: 'quorum', has: true }),
+  nonPrimary: () => ({ kind: 'quorum', has: false }),
+  waitsForAll: () => ({ kind: 'waits', what: 'all nodes before it becomes quorate (wait_for_all)' }),
+  waitsForDevice: ([name, limit]) => ({ kind: 'waits', what: `the quorum device (${name})`, limit: Number(limit) }),
+  configVersion: ([theirs, own]) =>
+    error(
+      `exited because its corosync.conf has config_version ${own}, and another node has ${theirs}`,
+      'Copy the newest corosync.conf to all nodes.',
+    ),
+  mtuUnknown: () =>
+    error(
+      'could not determine the MTU of a path',
+      'Compare the MTU of the interfaces and switches, and the versions of knet.',
+    ),
+  rejected: ([from = '']) =>
+    error(`rejected packets from ${from.replace(/:\d+$/, '')}`, 'Compare that address with the nodelist of each node.'),
+  otherTransport: ([from, sender]) =>
+    error(
+      `ignored packets from ${from}, probably sent by ${sender}`,
+      'Compare the version, transport and crypto settings of the nodes.',
+    ),
+  loopback: () =>
+    error('was bound to the loopback address', 'Check that its interface is up, and what ring0_addr resolves to.'),
+  cannotForm: () => error('could not form a ring', 'Check the firewall (UDP 5405 by default) and the interface.'),
 }
 
-const bySubsystem = new Map<string, Reading[]>()
-for (const one of readings) bySubsystem.set(one[0], [...(bySubsystem.get(one[0]) ?? []), one])
-
-export function happeningOf({ subsystem, said }: LogLine): Happening | undefined {
-  for (const [, pattern, says] of bySubsystem.get(subsystem) ?? []) {
-    const found = pattern.exec(said)
-    if (found) return says(found.slice(1))
-  }
-  return undefined
+export function happeningOf(line: LogLine): Happening | undefined {
+  const message = messageOf(line)
+  return message?.values && happenings[message.kind]?.(message.values)
 }

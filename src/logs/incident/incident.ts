@@ -1,4 +1,5 @@
 import type { NodeId } from '../../core/machine.ts'
+import { sequenceOf } from '../../formats/corosync-messages.ts'
 import { listed } from '../../report/check-text.ts'
 import type { Answer } from '../answers/answer.ts'
 import type { LogText } from '../lines.ts'
@@ -13,7 +14,7 @@ import type { Chapter, IncidentEvent, Part } from './chapter.ts'
 import { type Episode, episodes, type Sign } from './episodes.ts'
 import { interleaved } from './interleave.ts'
 import { layersOf } from './layers.ts'
-import { nodes, sayWhat, sequenceOf } from './words.ts'
+import { nodes, sayWhat } from './words.ts'
 
 /** The history and diagnosis of a cluster, reconstructed from its logs. */
 export interface Incident {
@@ -177,7 +178,9 @@ function ringEvent(parts: readonly Part[]): IncidentEvent[] {
   const { episode } = first
   const told = episode.ring?.told ?? episode.end
   const members = telling.map(one => one.episode.members).find(one => one !== undefined)
-  const quorum = telling.map(one => one.episode.quorum?.has).find(one => one !== undefined)
+  const quorum = telling
+    .map(({ episode: { quorum } }) => (quorum?.apart ? undefined : quorum?.has))
+    .find(one => one !== undefined)
   const text = [sayRing(telling, members), sayQuorum(first, members, quorum)].filter(Boolean).join('; ')
   return [
     {
@@ -216,6 +219,7 @@ function sayRing(parts: readonly Part[], members: readonly NodeId[] | undefined)
 function sayQuorum({ episode, before, quorate }: Part, members: readonly NodeId[] | undefined, now?: boolean): string {
   if (now !== undefined) return now ? 'quorum is acquired' : 'quorum is lost'
   if (!episode.settled || episode.left.length === 0 || !members) return ''
+  if (episode.quorum?.apart) return ''
   if (quorate === false) return 'still without quorum'
   const all = new Set([...before, ...members, ...episode.left])
   // corosync logs only changes of quorum, so a minority may have lost it before the log begins.

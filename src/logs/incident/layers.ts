@@ -85,7 +85,9 @@ function ringEntries(part: Part): Entry[] {
   const { quorum } = part.episode
   return [
     ...signs(part, 'waits').flatMap(({ what: { limit }, first }) =>
-      limit === undefined ? [] : entryOf(part.host, first, { kind: 'device-awaited', span: `${limit}ms` }),
+      limit === undefined
+        ? entryOf(part.host, first, { kind: 'inquorate', value: 'wait_for_all' })
+        : entryOf(part.host, first, { kind: 'device-awaited', span: `${limit}ms` }),
     ),
     ...signs(part, 'stalled').map(({ what, first }) =>
       entryOf(part.host, first, { kind: 'stalled', span: `${Math.round(what.ms)}ms` }),

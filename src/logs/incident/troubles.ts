@@ -1,9 +1,10 @@
+import { sequenceOf } from '../../formats/corosync-messages.ts'
 import { duration } from '../duration.ts'
 import type { Statement } from '../told.ts'
 import type { Chapter, Part } from './chapter.ts'
 import { cutOff } from './losses.ts'
 import { patience, signs, toldBy } from './signs.ts'
-import { nodes, sequenceOf } from './words.ts'
+import { nodes } from './words.ts'
 
 /** Diagnoses the problems other than the loss of a node. */
 export function troubles({ parts }: Chapter): Statement[] {
@@ -15,6 +16,10 @@ export function troubles({ parts }: Chapter): Statement[] {
     ...standstill(part),
     ...flapping(part),
     ...refused(part),
+    ...signs(part, 'error').map(one => ({
+      text: `Corosync on ${part.self} ${one.what.text}. ${one.what.cure}`,
+      told: toldBy(one),
+    })),
     ...signs(part, 'strange').map(one => ({
       text: 'A sender uses a different authkey, or belongs to another cluster on the same port.',
       told: toldBy(one),
@@ -129,6 +134,8 @@ function unsynchronised({ episode, previous, next }: Part): Statement[] {
 function restless({ episode, previous }: Part): Statement[] {
   const [from, to] = [previous?.ring, episode.ring]
   if (!from?.name || !to?.name || from.told.at === undefined || to.told.at === undefined) return []
+  // A node that has just started takes over the sequence of the cluster that it joins.
+  if ([previous, episode].some(one => one?.signs.some(({ what }) => what.kind === 'started'))) return []
   const rings = Math.floor((sequenceOf(to.name) - sequenceOf(from.name)) / 4)
   const took = to.told.at - from.told.at
   if (rings < 10 || took <= 0 || took / rings > 60_000) return []

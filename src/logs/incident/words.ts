@@ -14,12 +14,6 @@ export function times(count: number): string {
   return count === 1 ? '' : count === 2 ? ', twice' : `, ${count} times`
 }
 
-/** The sequence of a ring id, which is hexadecimal after a dot and decimal after a colon. */
-export function sequenceOf(ring: string): number {
-  const [, mark, seq = ''] = /([.:])(\w+)$/.exec(ring) ?? []
-  return Number.parseInt(seq, mark === ':' ? 10 : 16)
-}
-
 /** Shortens a timestamp by its fraction and time zone. The rest is enough to find the line. */
 export function clockOf(time: string): string {
   return time.replace(/^(\d{4}-\d\d-\d\d)T/, '$1 ').replace(/(\d\d:\d\d:\d\d)[.,\d]*(?:Z|[+-]\d\d:?\d\d)?$/, '$1')
@@ -60,6 +54,10 @@ export function sayWhat(what: Happening, { count, same }: Pick<Sign, 'count' | '
       return `packets arrive from another cluster, or with a different authkey${times(count)}`
     case 'too big':
       return `full-size packets are dropped (MTU)${times(count)}`
+    case 'quorum':
+      return `quorum is ${what.has ? 'acquired' : 'lost'}`
+    case 'error':
+      return `corosync ${what.text}${times(count)}`
     case 'machine':
       return what.text
     default:

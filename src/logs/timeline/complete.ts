@@ -43,6 +43,16 @@ export function completed(entries: readonly Entry[]): Entry[] {
       const nodes = new Set(results.flatMap(other => (other.action === action ? other.node : [])))
       return nodes.size === 1 ? { ...one, node: [...nodes][0] ?? node } : one
     }
+    // Pacemaker logs "Quorum lost" at each start without quorum.
+    const [start] =
+      kind === 'quorum-lost' ? near('pacemaker-started', one, -10_000, 0).filter(other => other.host === host) : []
+    if (
+      start &&
+      !near('quorum-gained', one, start.at - one.at, 0).some(
+        other => other.host === host && other.told.line < one.told.line,
+      )
+    )
+      return { ...one, kind: 'inquorate' }
     if (kind !== 'quorum-lost' || program !== 'muster') return one
     // Muster logs that it is not quorate at each start.
     if (near('node-lost', one, -60_000, 0).some(lost => lost.host === host)) return one

@@ -33,7 +33,7 @@ export type EntryKind =
   | ArbitrationKind
   | ('contact-lost' | 'node-lost' | 'node-id' | 'node-shutdown' | 'quorum-lost' | 'quorum-gained' | 'cluster-shutdown')
   | ('corosync-lost' | 'stalled' | 'node-joined' | 'locks-blocked' | 'locks-merged')
-  | ('inquorate' | 'remote-lost' | 'corosync-absent' | 'daemon-died' | 'cannot-start')
+  | ('pacemaker-started' | 'inquorate' | 'remote-lost' | 'corosync-absent' | 'daemon-died' | 'cannot-start')
   | ('storage-error' | 'task-hung' | 'split-brain')
   | ('load' | 'card-down' | 'out-of-memory' | 'lockup' | 'panic' | 'boot' | 'host-shutdown' | 'zeros')
 

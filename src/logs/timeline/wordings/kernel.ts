@@ -5,6 +5,7 @@ export const kernel: Wordings = {
   lines: [
     ['card-down', /(?<name>[\w.-]{1,32}):? (?:NIC )?(?:Copper )?Link (?:is )?[Dd]own/],
     ['card-down', /link status definitely down for interface (?<name>[\w.-]+)/],
+    ['card-down', /(?<name>[\w.-]{1,32}): Detected (?:Hardware|Tx) Unit Hang/, { reason: 'hung' }],
     ['out-of-memory', /[Oo]ut of memory(?:: Kill(?:ed)? process \d+ \((?<name>[^)]+)\))?/],
     ['lockup', /(?<name>soft lockup|hard LOCKUP)/],
     ['lockup', /(?<name>rcu_\w+) (?:self-)?detected stall/],

@@ -37,6 +37,7 @@ export const muster: Wordings = {
         action,
       }),
     ),
+    line('daemon-died', /(?:\S+: )?(?<reason>halted: .*)/, { name: 'Muster' }),
     line('configured', /CIB changed: .*/),
     line('node-shutdown', /shutting down after the resources have stopped.*/),
     line('node-id', /<node> \(node (?<value>\d+)\) has joined/),

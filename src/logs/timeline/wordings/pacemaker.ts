@@ -147,6 +147,7 @@ export const pacemaker: Wordings = {
     line('node-lost', /(?:\w+: )?Node <node>(?:\[(?<value>\d+)\] -)? state is now lost/),
     line('quorum-lost', /(?:Membership \d+: q|Q)uorum lost/),
     line('quorum-gained', /(?:Membership \d+: q|Q)uorum acquired/),
+    line('pacemaker-started', /Starting Pacemaker \d/),
     line('load', /High (?<name>\w+ load) detected: (?<value>\d+(?:\.\d)?)/),
     line(
       'fence-wanted',

@@ -1,0 +1,14 @@
+const record = /\{"time":"[\dT:.-]{23}Z","node":\d+,"event":"\w+","text":".*","severity":"\w+"\}$/
+
+/** Converts a record of a Muster daemon's `--json` log to the text form. A prefix of syslog stays. */
+export function fromMuster(line: string): string {
+  if (!line.endsWith('"}')) return line
+  return line.replace(record, json => {
+    try {
+      const { time, node, text } = JSON.parse(json) as Record<string, string>
+      return `${time} node ${node}: ${String(text).replaceAll('\n', ' ')}`
+    } catch {
+      return json
+    }
+  })
+}
