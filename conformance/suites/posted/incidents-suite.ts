@@ -32,16 +32,17 @@ export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> 
     )
     if (lines.length > 0) failures.push({ name, lines })
   }
-  const reported = await reportedCases(path.join(folder, '..', '..', 'incidents'))
-  failures.push(...reported.failures)
-  const played = runs.length + reported.played
+  const first = await reportedCases(path.join(folder, '..', '..', 'incidents'))
+  const second = await reportedCases(path.join(folder, '..', '..', 'incidents-2'))
+  failures.push(...first.failures, ...second.failures)
+  const played = runs.length + first.played + second.played
   return {
     suite,
     matched: played - failures.length,
     played,
-    looks: 3 * runs.length + reported.looks,
+    looks: 3 * runs.length + first.looks + second.looks,
     failures,
-    leftOut: reported.leftOut,
+    leftOut: [...first.leftOut, ...second.leftOut],
   }
 }
 

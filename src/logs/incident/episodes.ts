@@ -85,6 +85,11 @@ export function episodes(): {
     if (what.kind === 'repeated') again(sign, what.packets)
   }
 
+  /** Whether the node has done nothing but wait for quorum since its last ring was synchronised. */
+  function onlyWaits({ signs, members }: Episode): boolean {
+    return done.at(-1)?.ready !== undefined && !members && signs.every(({ what }) => what.kind === 'waits')
+  }
+
   /** Records an event. A message about a ring belongs to the last ring, even if symptoms of the next change precede it. */
   function take(what: Happening, told: Told): void {
     const of = now.ring ? now : (unsettled ?? now)
@@ -122,7 +127,7 @@ export function episodes(): {
         of.failed = what.nodes
         break
       case 'quorum':
-        if (of.ready || (!of.ring && of.quorum?.apart)) {
+        if (of.ready || (!of.ring && (of.quorum?.apart || onlyWaits(of)))) {
           note(what, told)
           now.quorum = { has: what.has, told, apart: true }
         } else of.quorum = { has: what.has, told }
