@@ -1,21 +1,33 @@
-import { Command } from 'commander'
+import type { Command } from 'commander'
 import { packageVersion } from '../../specs/project.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
-import type { Verb } from './verb.ts'
+import { type Definition, Program } from './noun.ts'
 
-/** Builds the parser of a command line with these verbs, grouped by use. */
-export function parserOf(verbs: Readonly<Record<string, readonly Verb[]>>): Command {
-  const muster = new Command('muster')
-    .description('High-availability cluster protocols: model-check them, run them, and check their traces.')
+export const about = 'High-availability cluster protocols: model-check them, run them, and check their traces'
+
+/** A list of commands is easier to read without `[options]` on each line. */
+function termOf(command: Command): string {
+  return `${command.name()} ${command.usage().replace(/^\[options\] ?/, '')}`.trim()
+}
+
+/** Builds the parser of a command line with these commands, grouped by use. The help omits the `unlisted` ones. */
+export function parserOf(
+  commands: Readonly<Record<string, readonly Definition[]>>,
+  unlisted: readonly Definition[] = [],
+): Command {
+  const muster = new Program('muster')
+    .description(about)
     .version(packageVersion())
+    .configureHelp({ subcommandTerm: termOf })
     .exitOverride()
     .showHelpAfterError('(muster --help lists the commands)')
-    .addHelpText('after', '\nmuster COMMAND --help shows its options and examples.')
-  for (const [use, group] of Object.entries(verbs)) {
+    .addHelpText('after', '\nmuster COMMAND --help shows its actions, options and examples.')
+  for (const [use, group] of Object.entries(commands)) {
     muster.commandsGroup(`${use}:`)
-    for (const verb of group) muster.addCommand(verb.copyInheritedSettings(muster))
+    for (const command of group) muster.addCommand(command.copyInheritedSettings(muster))
   }
+  for (const command of unlisted) muster.addCommand(command.copyInheritedSettings(muster), { hidden: true })
   return muster.helpCommand(true)
 }
 

@@ -5,8 +5,9 @@ import { cib, tools } from './cib.ts'
 import { cluster, node, satellite } from './daemons.ts'
 import { conform, show } from './incidents.ts'
 import { explain, tour } from './learning.ts'
-import { type Definition, Program } from './noun.ts'
+import type { Definition } from './noun.ts'
 import { quorum, reload, satellites, status } from './operating.ts'
+import { about, parserOf } from './parser.ts'
 import { policy } from './policy.ts'
 import { fmt, gen, lsp, mutate, newProject, test } from './protocols.ts'
 import { fence, maintenance, property, resource, resources } from './resources.ts'
@@ -15,8 +16,6 @@ import { setup } from './setup.ts'
 import { simulate } from './simulate.ts'
 import { certificates, ticket } from './ticket.ts'
 import { Verb } from './verb.ts'
-
-const about = 'High-availability cluster protocols: model-check them, run them, and check their traces'
 
 const completion: Verb = new Verb(
   'completion',
@@ -49,25 +48,7 @@ export const commands: Readonly<Record<string, readonly Definition[]>> = {
   'Get help': [tour, completion],
 }
 
-/** A list of commands is easier to read without `[options]` on each line. */
-function termOf(command: Command): string {
-  return `${command.name()} ${command.usage().replace(/^\[options\] ?/, '')}`.trim()
-}
-
 /** Builds the parser of the command line. */
 export function program(): Command {
-  const muster = new Program('muster')
-    .description(about)
-    .version(packageVersion())
-    .configureHelp({ subcommandTerm: termOf })
-    .exitOverride()
-    .showHelpAfterError('(muster --help lists the commands)')
-    .addHelpText('after', '\nmuster COMMAND --help shows its actions, options and examples.')
-  for (const [use, group] of Object.entries(commands)) {
-    muster.commandsGroup(`${use}:`)
-    for (const command of group) muster.addCommand(command.copyInheritedSettings(muster))
-  }
-  for (const unlisted of [resources, satellites, manualPages])
-    muster.addCommand(unlisted.copyInheritedSettings(muster), { hidden: true })
-  return muster.helpCommand(true)
+  return parserOf(commands, [resources, satellites, manualPages])
 }
