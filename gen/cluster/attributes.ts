@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '31851be136557670663dbb560700ce8738b45f71f14ecad2ad384fa5a7344768',
+  hash: 'ed6f06da595a90adedaeb6df8c20d9f34feb0819670690236b489dc34d948235',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

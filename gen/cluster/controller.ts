@@ -143,6 +143,8 @@ import {
   PlannedShape,
   type Proceed,
   ProceedShape,
+  type ProtocolAgreed,
+  ProtocolAgreedShape,
   type ReadClock,
   ReadClockShape,
   type Reconfigured,
@@ -299,7 +301,9 @@ import {
   urgentSteps,
   withoutStartupFencing,
   withoutTicket,
+  withoutWaitingStarts,
 } from '../cluster/ticket-loss.ts'
+import { oppositesProtocol, protocolVersion } from '../cluster/versions.ts'
 import type { Cib, History, Outcome } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import type { Work_ } from '../policy/state.ts'
@@ -374,7 +378,7 @@ const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = parti
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:68)
+ * (spec/cluster/controller.mu:69)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -475,6 +479,8 @@ export interface ControllerState {
   readonly replica: Replica
   /** For each node, the sequence number of the ring from which the replica's information about it dates. */
   readonly asOf: SortedMap<NodeId, number>
+  /** The version of the controllers' protocol that the current ring uses. */
+  readonly ringProtocol: number
   /** The current ring. */
   readonly ring: Ring
   /** Its members; empty during a transitional configuration. */
@@ -589,6 +595,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     seen: emptyMap<NodeId, number>(),
     replica: Replica$({ place: Place$({ ring: Ring$({ rep: self, seq: 0 }), index: 0 }), cluster: config.initial }),
     asOf: emptyMap<NodeId, number>(),
+    ringProtocol: protocolVersion,
     ring: Ring$({ rep: self, seq: 0 }),
     members: emptySet<NodeId>(),
     quorate: false,
@@ -637,6 +644,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     seen: state.seen,
     replica: state.replica,
     asOf: state.asOf,
+    ringProtocol: state.ringProtocol,
     ring: state.ring,
     members: state.members,
     quorate: state.quorate,
@@ -843,22 +851,23 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Answer', () => (x, { body }) => onAnswer(x, body as Answer))
     .with('nextReading', () => x => onNextReading(x))
     .with('ClockRead', () => (x, { body }) => onClockRead(x, body as ClockRead))
+    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:187 */
+/** spec/cluster/controller.mu:190 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:188 */
+/** spec/cluster/controller.mu:191 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
   state.inherited = x.wrote(205, probes)
 }
 
-/** spec/cluster/controller.mu:189 */
+/** spec/cluster/controller.mu:192 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
   state.replica = x.wrote(206, alter(state.replica, { cluster }))
@@ -931,7 +940,7 @@ function onEnough(x: ControllerWork): void {
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:194)
+ * (spec/cluster/controller.mu:197)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -968,7 +977,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
       if (x.asked(224, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           225,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '203:53'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '206:53'), { quorate: now })),
         )
         break matched
       }
@@ -981,8 +990,8 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '204:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '205:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '207:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '208:9').own, job, ending),
             }),
           ),
         )
@@ -997,12 +1006,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '210:9'), {
+            alter(valueAt(state.reports, from2, '213:9'), {
               absences: put(
-                valueAt(state.reports, from2, '210:9').absences,
+                valueAt(state.reports, from2, '213:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '210:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '213:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1053,7 +1062,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:224)
+ * (spec/cluster/controller.mu:227)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1094,7 +1103,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
       if (x.asked(240, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
           241,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '235:9'), { quorate: now })),
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '238:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1209,16 +1218,16 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:271)
+ * (spec/cluster/controller.mu:274)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(259, size(state.members) !== 0 && self === min(state.members, '272:36'))) return x.refuse(259)
+  if (!x.asked(259, size(state.members) !== 0 && self === min(state.members, '275:36'))) return x.refuse(259)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:275 */
+/** spec/cluster/controller.mu:278 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1530,6 +1539,12 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )
 }
 
+/** spec/cluster/controller/transition.mu:33 */
+function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
+  const { state } = x
+  state.ringProtocol = x.wrote(291, protocol)
+}
+
 /** spec/cluster/controller/status-exchange.mu:32 */
 function suspend(x: ControllerWork): void {
   const { state } = x
@@ -1740,7 +1755,7 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:262) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:265) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -1751,8 +1766,8 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '263:56'), now),
-            '263:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '266:56'), now),
+            '266:5',
           ),
         }),
       }),
@@ -2330,7 +2345,7 @@ function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: Sort
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:33)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:37)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
@@ -2340,7 +2355,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:39)
+ * (spec/cluster/controller/transition.mu:43)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
@@ -2348,7 +2363,7 @@ function afterEvent(x: ControllerWork): void {
     101,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:40:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:44:28'),
       }),
     }),
   )
@@ -2372,7 +2387,7 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:56)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:60)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -2390,7 +2405,7 @@ function advance(x: ControllerWork): void {
     computeTransition(x)
   }
   for (let turn = 0; x.asked(110, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:63:5')
+    round(turn, 100, 'spec/cluster/controller/transition.mu:67:5')
     computeTransition(x)
   }
   if (x.asked(111, state.stale)) {
@@ -2403,7 +2418,7 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn2 = 0; x.asked(115, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:71:5')
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:75:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2416,7 +2431,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:76:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:80:39')),
         ] as const
       ),
     ),
@@ -2425,7 +2440,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:89)
+ * (spec/cluster/controller/transition.mu:93)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2440,7 +2455,7 @@ function takeReady(x: ControllerWork): List<number> {
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:92:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:96:71').begun
       ),
   )) {
     return next
@@ -2448,10 +2463,10 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:101) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:105) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:102:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:106:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(118, isFull(x, h))) {
@@ -2466,23 +2481,23 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:109) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:113) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:110:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:111:54'))
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:114:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:115:54'))
   for (let turn = 0; x.asked(120, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:111:5')
+    round(turn, limit, 'spec/cluster/controller/transition.mu:115:5')
     if (x.asked(
       121,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:113:10')) &&
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:117:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:113:41'),
-          'spec/cluster/controller/transition.mu:113:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:117:41'),
+          'spec/cluster/controller/transition.mu:117:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:113:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:117:63'))
     }
     rest = drop(rest, 1)
   }
@@ -2494,14 +2509,14 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:120) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:124) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     state.due = x.wrote(123, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
       124,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:123:39')),
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:127:39')),
     )
     state.steps = x.wrote(125, dropKeys(state.steps, setOf<number>([id])))
   }
@@ -2509,11 +2524,11 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:136)
+ * (spec/cluster/controller/transition.mu:140)
  */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(126, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:137:5')
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:141:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2522,7 +2537,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:144)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:148)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -2533,7 +2548,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:149:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:153:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -2544,7 +2559,7 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:157)
+ * (spec/cluster/controller/transition.mu:161)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
@@ -2557,7 +2572,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:181)
+ * (spec/cluster/controller/transition.mu:185)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2585,7 +2600,10 @@ function computeTransition(x: ControllerWork): void {
   )) return
   state.stale = x.wrote(131, false)
   state.restarting = x.wrote(132, emptySet<number>())
-  state.steps = x.wrote(133, next)
+  state.steps = x.wrote(
+    133,
+    state.ringProtocol >= oppositesProtocol ? withoutWaitingStarts(next, transition.work) : next,
+  )
   if (x.asked(134, state.waits)) {
     state.steps = x.wrote(135, withoutStartupFencing(state.steps, cib))
   }
@@ -2630,7 +2648,7 @@ function computeTransition(x: ControllerWork): void {
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(156, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(157, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:221:10') && !done2)) {
+    if (x.asked(157, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:225:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -2663,14 +2681,14 @@ function computeTransition(x: ControllerWork): void {
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:266)
+ * (spec/cluster/controller/transition.mu:270)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:268:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:272:45').action
   if (x.asked(170, job.task === 'start' && has(state.locks, job.name))) {
     state.locks = x.wrote(171, dropKeys(state.locks, setOf<string>([job.name])))
   }
@@ -2689,7 +2707,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:278:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:282:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2705,17 +2723,17 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:289)
+ * (spec/cluster/controller/transition.mu:293)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:290:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:294:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:292:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:296:59'))
         : false,
   )
   if (x.asked(180, hostOf(step) === null || unreachable)) {
@@ -2727,7 +2745,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:299:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:303:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(183, withBegun(state.index, id, step.deed))
@@ -2787,8 +2805,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:331:52')),
-                'spec/cluster/controller/transition.mu:331:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:335:52')),
+                'spec/cluster/controller/transition.mu:335:9',
               ),
             }),
           }),
@@ -2808,7 +2826,7 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:342 */
+/** spec/cluster/controller/transition.mu:346 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
@@ -2818,7 +2836,7 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:347 */
+/** spec/cluster/controller/transition.mu:351 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
@@ -2831,7 +2849,7 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:355)
+ * (spec/cluster/controller/transition.mu:359)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -2858,19 +2876,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:168) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:171) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:170) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:173) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:172)
+ * (spec/cluster/controller.mu:175)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -2882,17 +2900,17 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:181) */
+/** The cluster properties. (spec/cluster/controller.mu:184) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:183) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:186) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:185 */
+/** spec/cluster/controller.mu:188 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
@@ -2911,9 +2929,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:260) */
+/** A host's history in the replica. (spec/cluster/controller.mu:263) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '260:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '263:58'))
 }
 
 /**
@@ -2973,7 +2991,7 @@ function atClusterTime({ state }: ControllerReading, cib: Cib): Cib {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:52)
+ * (spec/cluster/controller/transition.mu:56)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -2981,7 +2999,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:80)
+ * (spec/cluster/controller/transition.mu:84)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -2992,18 +3010,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:98 */
+/** spec/cluster/controller/transition.mu:102 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:128 */
+/** spec/cluster/controller/transition.mu:132 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:132:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:136:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:136:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -3011,7 +3029,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:164)
+ * (spec/cluster/controller/transition.mu:168)
  */
 function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
@@ -3021,14 +3039,14 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:171:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:175:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:172:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:176:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:170:7',
+        'spec/cluster/controller/transition.mu:174:7',
       ),
     })
   }
@@ -3037,7 +3055,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:245)
+ * (spec/cluster/controller/transition.mu:249)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -3047,16 +3065,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:249 */
+/** spec/cluster/controller/transition.mu:253 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:251:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:255:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:254:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:258:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -3064,7 +3082,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:260)
+ * (spec/cluster/controller/transition.mu:264)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3120,7 +3138,7 @@ const sites: readonly Site[] = [
   /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
   /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 8, text: 'quorum()' },
   /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 28 */ { kind: 'assign', file, line: 263, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 28 */ { kind: 'assign', file, line: 266, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 29 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 20, column: 18, text: 'from in keys(reports)' },
   /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 21, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 25, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
@@ -3191,114 +3209,114 @@ const sites: readonly Site[] = [
   /* 96 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 104, column: 10, text: 'names != {}', reason: 'no lock ends' },
   /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 105, column: 5, text: 'locks := locks - names', field: 'locks' },
   /* 98 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 111, column: 10, text: 'cleanup.refresh and locks != {}', reason: 'no lock is refreshed' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 34, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 35, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 40, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 43, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'remotes != {} and idle()' },
-  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 57, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'aborted' },
-  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 59, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 60, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 61, column: 8, text: 'aborted and not underWay()' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 62, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 110 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 63, column: 11, text: 'aborted and not underWay()' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 64, column: 8, text: 'aborted' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 65, column: 7, text: 'due := {}', field: 'due' },
-  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 66, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 68, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 115 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 71, column: 11, text: 'next != []' },
-  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 91, column: 5, text: 'due := {}', field: 'due' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 92, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 118 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 103, column: 21, text: 'isFull(h)' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 103, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 120 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 111, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 113, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 116, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 122, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 123, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 124, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 126 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 137, column: 11, text: 'unblockedLasting() != {}' },
-  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 158, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 159, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 193, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 195, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 197, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 198, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 199, column: 5, text: 'steps := next', field: 'steps' },
-  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 200, column: 8, text: 'awaitingNodes' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 200, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 201, column: 8, text: 'away != {}' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 203, column: 8, text: 'not urgent' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 206, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'doubted != {}' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'not partial' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 210, column: 8, text: 'not urgent' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 211, column: 8, text: 'not urgent' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 211, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 217, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 10, text: 'vacant[ticket] and not done' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 223, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 44, text: 'partial := true', field: 'partial' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 43, text: 'partial := true', field: 'partial' },
-  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 7, text: 'partial := true', field: 'partial' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'exists _, s in steps: mayEnablePromotion(s.command, cib)' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 67, text: 'partial := true', field: 'partial' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 229, column: 8, text: 'not urgent' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 233, column: 12, text: 'remotes != {}' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 8, text: 'h in remotes' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 275, column: 8, text: 'route != None' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 275, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 277, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 281, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 282, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 283, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 295, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 181 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 297, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 300, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 74, text: 'partial := true', field: 'partial' },
-  /* 188 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 319, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 322, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 69, text: 'partial := true', field: 'partial' },
-  /* 191 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 326, column: 29, text: 'exposed' },
-  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 326, column: 43, text: 'Some(h) == place()' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 333, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 334, column: 9, text: 'released := true', field: 'released' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 345, column: 8, text: 'Some(host) == place()' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 345, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 350, column: 8, text: 'Some(host) == place()' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 358, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 358, column: 42, text: 'partial := true', field: 'partial' },
-  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 359, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 361, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 363, column: 9, text: 'partial := true', field: 'partial' },
-  /* 205 */ { kind: 'assign', file, line: 188, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 206 */ { kind: 'assign', file, line: 189, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 38, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 39, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'not underWay() and (partial or idle() and exists _, done in vacant: not done)' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'remotes != {} and idle()' },
+  /* 104 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 61, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 62, column: 8, text: 'aborted' },
+  /* 106 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 63, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 107 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 64, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 108 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 65, column: 8, text: 'aborted and not underWay()' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 110 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 67, column: 11, text: 'aborted and not underWay()' },
+  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 68, column: 8, text: 'aborted' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 69, column: 7, text: 'due := {}', field: 'due' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 70, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 72, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 115 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 75, column: 11, text: 'next != []' },
+  /* 116 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 95, column: 5, text: 'due := {}', field: 'due' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 96, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 118 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 107, column: 21, text: 'isFull(h)' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 107, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 120 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 115, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 117, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 120, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 126, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 127, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 128, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 126 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 141, column: 11, text: 'unblockedLasting() != {}' },
+  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 162, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 163, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 197, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 199, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 201, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 202, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 203, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
+  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 204, column: 8, text: 'awaitingNodes' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 204, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 136 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 205, column: 8, text: 'away != {}' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 205, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 207, column: 8, text: 'not urgent' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 208, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 141 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 212, column: 8, text: 'doubted != {}' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 212, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 213, column: 8, text: 'not partial' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 213, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 214, column: 8, text: 'not urgent' },
+  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 214, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 215, column: 8, text: 'not urgent' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 217, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 218, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 219, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 225, column: 10, text: 'vacant[ticket] and not done' },
+  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 227, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 44, text: 'partial := true', field: 'partial' },
+  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 228, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 43, text: 'partial := true', field: 'partial' },
+  /* 162 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 229, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 7, text: 'partial := true', field: 'partial' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 232, column: 8, text: 'exists _, s in steps: mayEnablePromotion(s.command, cib)' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 67, text: 'partial := true', field: 'partial' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 233, column: 8, text: 'not urgent' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 237, column: 12, text: 'remotes != {}' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 273, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 276, column: 8, text: 'h in remotes' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 279, column: 8, text: 'route != None' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 281, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 282, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 177 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 285, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 287, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 299, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 181 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 301, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 184 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 311, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 312, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 74, text: 'partial := true', field: 'partial' },
+  /* 188 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 323, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 326, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 69, text: 'partial := true', field: 'partial' },
+  /* 191 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 330, column: 29, text: 'exposed' },
+  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 330, column: 43, text: 'Some(h) == place()' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 335, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 337, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 338, column: 9, text: 'released := true', field: 'released' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 349, column: 8, text: 'Some(host) == place()' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 349, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 354, column: 8, text: 'Some(host) == place()' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 354, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 362, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 362, column: 42, text: 'partial := true', field: 'partial' },
+  /* 202 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 363, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 203 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 365, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 367, column: 9, text: 'partial := true', field: 'partial' },
+  /* 205 */ { kind: 'assign', file, line: 191, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 206 */ { kind: 'assign', file, line: 192, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
   /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
   /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
@@ -3308,41 +3326,41 @@ const sites: readonly Site[] = [
   /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
   /* 214 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
   /* 215 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 216 */ { kind: 'where', file, line: 196, column: 41, text: 'theirs == ring and from in members' },
-  /* 217 */ { kind: 'assign', file, line: 197, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 218 */ { kind: 'if', file, line: 198, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 219 */ { kind: 'if', file, line: 199, column: 12, text: 'members subset keys(reports)' },
-  /* 220 */ { kind: 'where', file, line: 201, column: 44, text: 'theirs == ring' },
-  /* 221 */ { kind: 'assign', file, line: 201, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 222 */ { kind: 'where', file, line: 202, column: 40, text: 'theirs == ring' },
-  /* 223 */ { kind: 'assign', file, line: 202, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 224 */ { kind: 'where', file, line: 203, column: 28, text: 'from in keys(reports)' },
-  /* 225 */ { kind: 'assign', file, line: 203, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 226 */ { kind: 'where', file, line: 204, column: 42, text: 'from in keys(reports)' },
-  /* 227 */ { kind: 'assign', file, line: 204, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 228 */ { kind: 'where', file, line: 209, column: 35, text: 'done and from in keys(reports)' },
-  /* 229 */ { kind: 'assign', file, line: 210, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 230 */ { kind: 'if', file, line: 211, column: 12, text: 'from == self' },
-  /* 231 */ { kind: 'assign', file, line: 211, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 232 */ { kind: 'where', file, line: 213, column: 42, text: 'theirs == ring' },
-  /* 233 */ { kind: 'where', file, line: 214, column: 42, text: 'theirs == ring' },
-  /* 234 */ { kind: 'if', file, line: 214, column: 63, text: 'fencer == self' },
-  /* 235 */ { kind: 'where', file, line: 217, column: 30, text: 'from in keys(reports)' },
-  /* 236 */ { kind: 'where', file, line: 227, column: 35, text: 'done' },
-  /* 237 */ { kind: 'where', file, line: 228, column: 34, text: 'done' },
-  /* 238 */ { kind: 'where', file, line: 229, column: 28, text: 'not unfencingFailed' },
-  /* 239 */ { kind: 'assign', file, line: 230, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 240 */ { kind: 'where', file, line: 234, column: 28, text: 'from in keys(reports)' },
-  /* 241 */ { kind: 'assign', file, line: 235, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 242 */ { kind: 'where', file, line: 238, column: 42, text: 'theirs == ring' },
-  /* 243 */ { kind: 'where', file, line: 239, column: 42, text: 'theirs == ring' },
-  /* 244 */ { kind: 'if', file, line: 239, column: 63, text: 'fencer == self' },
-  /* 245 */ { kind: 'where', file, line: 242, column: 30, text: 'from in keys(reports)' },
-  /* 246 */ { kind: 'if', file, line: 244, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
-  /* 247 */ { kind: 'assign', file, line: 247, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 248 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
-  /* 249 */ { kind: 'assign', file, line: 251, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 250 */ { kind: 'assign', file, line: 252, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 216 */ { kind: 'where', file, line: 199, column: 41, text: 'theirs == ring and from in members' },
+  /* 217 */ { kind: 'assign', file, line: 200, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 218 */ { kind: 'if', file, line: 201, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 219 */ { kind: 'if', file, line: 202, column: 12, text: 'members subset keys(reports)' },
+  /* 220 */ { kind: 'where', file, line: 204, column: 44, text: 'theirs == ring' },
+  /* 221 */ { kind: 'assign', file, line: 204, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 222 */ { kind: 'where', file, line: 205, column: 40, text: 'theirs == ring' },
+  /* 223 */ { kind: 'assign', file, line: 205, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 224 */ { kind: 'where', file, line: 206, column: 28, text: 'from in keys(reports)' },
+  /* 225 */ { kind: 'assign', file, line: 206, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 226 */ { kind: 'where', file, line: 207, column: 42, text: 'from in keys(reports)' },
+  /* 227 */ { kind: 'assign', file, line: 207, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 228 */ { kind: 'where', file, line: 212, column: 35, text: 'done and from in keys(reports)' },
+  /* 229 */ { kind: 'assign', file, line: 213, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 230 */ { kind: 'if', file, line: 214, column: 12, text: 'from == self' },
+  /* 231 */ { kind: 'assign', file, line: 214, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 232 */ { kind: 'where', file, line: 216, column: 42, text: 'theirs == ring' },
+  /* 233 */ { kind: 'where', file, line: 217, column: 42, text: 'theirs == ring' },
+  /* 234 */ { kind: 'if', file, line: 217, column: 63, text: 'fencer == self' },
+  /* 235 */ { kind: 'where', file, line: 220, column: 30, text: 'from in keys(reports)' },
+  /* 236 */ { kind: 'where', file, line: 230, column: 35, text: 'done' },
+  /* 237 */ { kind: 'where', file, line: 231, column: 34, text: 'done' },
+  /* 238 */ { kind: 'where', file, line: 232, column: 28, text: 'not unfencingFailed' },
+  /* 239 */ { kind: 'assign', file, line: 233, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 240 */ { kind: 'where', file, line: 237, column: 28, text: 'from in keys(reports)' },
+  /* 241 */ { kind: 'assign', file, line: 238, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 242 */ { kind: 'where', file, line: 241, column: 42, text: 'theirs == ring' },
+  /* 243 */ { kind: 'where', file, line: 242, column: 42, text: 'theirs == ring' },
+  /* 244 */ { kind: 'if', file, line: 242, column: 63, text: 'fencer == self' },
+  /* 245 */ { kind: 'where', file, line: 245, column: 30, text: 'from in keys(reports)' },
+  /* 246 */ { kind: 'if', file, line: 247, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now)' },
+  /* 247 */ { kind: 'assign', file, line: 250, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 248 */ { kind: 'where', file, line: 252, column: 42, text: 'theirs == ring' },
+  /* 249 */ { kind: 'assign', file, line: 254, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 250 */ { kind: 'assign', file, line: 255, column: 9, text: 'fresh := false', field: 'fresh' },
   /* 251 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 112, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
   /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 114, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
   /* 253 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 128, column: 8, text: 'done and action != "on"' },
@@ -3351,7 +3369,7 @@ const sites: readonly Site[] = [
   /* 256 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
   /* 257 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
   /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 259 */ { kind: 'when', file, line: 272, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 259 */ { kind: 'when', file, line: 275, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
   /* 260 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
   /* 261 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
   /* 262 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
@@ -3383,6 +3401,7 @@ const sites: readonly Site[] = [
   /* 288 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 71, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
   /* 289 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 75, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
   /* 290 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 78, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {}', reason: 'nothing depends on the time' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 33, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3390,6 +3409,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'seen', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: true },
     { name: 'replica', shape: ReplicaShape, durable: false },
     { name: 'asOf', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
+    { name: 'ringProtocol', shape: { kind: 'int' }, durable: false },
     { name: 'ring', shape: RingShape, durable: false },
     { name: 'members', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'quorate', shape: { kind: 'bool' }, durable: false },
@@ -3471,7 +3491,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:70 */
+/** spec/cluster/controller.mu:71 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -3500,7 +3520,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Proceed
     | Ask
     | Answer
-    | ClockRead,
+    | ClockRead
+    | ProtocolAgreed,
   emits: Announce
     | Execute
     | Serving
@@ -3528,7 +3549,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '03e5e88d36147c33bbf7f6e9a1ce92ee8a5291d21350586ac09b93a9fcfc84c4',
+  hash: '60561fa60f900420d829aeac9965825f0fc6e75a0a4b95a791bfd8a007e447e9',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -3567,6 +3588,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     AskShape,
     AnswerShape,
     ClockReadShape,
+    ProtocolAgreedShape,
   ],
   sends: [],
   emits: [

@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '24c50ed74948801f8be15ac1ee33dce791ce6383b3e2491b470c07b7456760b6',
+  hash: '03f3dd0dfc61631b17b7029cfea618bed396a66081ba804fed56323302e7ded1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '86295e1c2bb751b8ae1bce68b74a18037373b20af7f1e89eaf59442a6053c8c0',
+  hash: '5e5cb57fff4313037e22aea0671f833e1072b433791a00176cefa859de54dd2b',
   config: settings.fields,
   phases: [],
   state: rules.state,

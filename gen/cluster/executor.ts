@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '696c470d376ce30c06d87db028b71c3dce1d2e6d571f115011cff5c1bbb6960b',
+  hash: 'fc4a8487069f04b036619745c0bb40b0d6a19ab8c8a05e6da44633c467fb614a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '0e9e018010986c51c5e261435b9737f66289365759a4a8f7682face0756c0702',
+  hash: '6f16c9bba30c4e3171958351264bf614da1fd95a6d40297868aadf08e94b3497',
   config: settings.fields,
   phases: [],
   state: rules.state,

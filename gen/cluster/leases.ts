@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '5ed564026f5343f4e4b88ff687c093e3ebb764ebea5c5610b35bc3fc33fef252',
+  hash: 'df13440ffc42f5155979324c7ae69b112cd801c549d34b0fa5d8a010aec9f608',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -316,8 +316,14 @@ export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Clus
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
 /**
+ * From replication, before `Synchronized`: the new ring uses this version of the protocol.
+ * (spec/cluster/messages.mu:254)
+ */
+export type ProtocolAgreed = Rec & { readonly kind: 'ProtocolAgreed'; readonly protocol: number }
+
+/**
  * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. (spec/cluster/messages.mu:255)
+ * this node's previous configuration. (spec/cluster/messages.mu:257)
  */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
@@ -327,29 +333,29 @@ export type Synchronized = Rec & {
 
 /**
  * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
- * (spec/cluster/messages.mu:257)
+ * (spec/cluster/messages.mu:259)
  */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:259) */
+/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:261) */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:261) */
+/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:263) */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
 /**
  * From the leases: the granted tickets. The value is true for a ticket on standby.
- * (spec/cluster/messages.mu:263)
+ * (spec/cluster/messages.mu:265)
  */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
 /**
  * From the attributes: the transient attributes that the scheduler sees, by node and name.
- * (spec/cluster/messages.mu:265)
+ * (spec/cluster/messages.mu:267)
  */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
@@ -358,13 +364,13 @@ export type AttributesAre = Rec & {
 
 /**
  * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
- * (spec/cluster/messages.mu:267)
+ * (spec/cluster/messages.mu:269)
  */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
  * To the fence scheduler: an operator on node `origin` has asked to fence `node`.
- * (spec/cluster/messages.mu:269)
+ * (spec/cluster/messages.mu:271)
  */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
@@ -375,14 +381,14 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
- * (spec/cluster/messages.mu:271)
+ * (spec/cluster/messages.mu:273)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
  * was computed from, at sequence number `place`, since the configuration may change again in the same step. The `deferred` actions are left
- * to a later transition. (spec/cluster/messages.mu:275)
+ * to a later transition. (spec/cluster/messages.mu:277)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -395,23 +401,23 @@ export type Planned = Rec & {
 
 /**
  * To the executor: run an operation. `action` is its index in the transition, or -1 for an operation that the controller added.
- * (spec/cluster/messages.mu:277)
+ * (spec/cluster/messages.mu:279)
  */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster/messages.mu:278 */
+/** spec/cluster/messages.mu:280 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** From the executor: the result of an operation. (spec/cluster/messages.mu:280) */
+/** From the executor: the result of an operation. (spec/cluster/messages.mu:282) */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:282) */
+/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:284) */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 /**
  * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
  * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
- * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:286)
+ * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:288)
  */
 export type Expecting = Rec & {
   readonly kind: 'Expecting'
@@ -424,29 +430,29 @@ export type Expecting = Rec & {
 
 /**
  * To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
- * (spec/cluster/messages.mu:294)
+ * (spec/cluster/messages.mu:296)
  */
 export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
  * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
- * (spec/cluster/messages.mu:296)
+ * (spec/cluster/messages.mu:298)
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- * (spec/cluster/messages.mu:298)
+ * (spec/cluster/messages.mu:300)
  */
 export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
 
-/** A satellite has reported its whole state. (spec/cluster/messages.mu:300) */
+/** A satellite has reported its whole state. (spec/cluster/messages.mu:302) */
 export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
 
-/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:302) */
+/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:304) */
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
-/** The result of an operation on a satellite. (spec/cluster/messages.mu:304) */
+/** The result of an operation on a satellite. (spec/cluster/messages.mu:306) */
 export type RemoteRan = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
@@ -454,18 +460,18 @@ export type RemoteRan = Rec & {
   readonly ending: Ending
 }
 
-/** A satellite wants to shut down. (spec/cluster/messages.mu:306) */
+/** A satellite wants to shut down. (spec/cluster/messages.mu:308) */
 export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
 /**
  * These satellites may start resources on this ring, which must be stored in `seen` first.
- * (spec/cluster/messages.mu:308)
+ * (spec/cluster/messages.mu:310)
  */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
- * (spec/cluster/messages.mu:310)
+ * (spec/cluster/messages.mu:312)
  */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
@@ -893,6 +899,13 @@ export const LoadedShape: RecordShape = {
   fields: [{ name: 'cluster', shape: ClusterShape }],
 }
 
+export const ProtocolAgreedShape: RecordShape = {
+  kind: 'record',
+  name: 'ProtocolAgreed',
+  tag: true,
+  fields: [{ name: 'protocol', shape: { kind: 'int' } }],
+}
+
 export const SynchronizedShape: RecordShape = {
   kind: 'record',
   name: 'Synchronized',
@@ -1099,31 +1112,31 @@ export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSe
   )
 }
 
-/** spec/cluster/messages.mu:312 */
+/** spec/cluster/messages.mu:314 */
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '312:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '314:96'))).map(([n, h]) => n),
   )
 }
 
-/** spec/cluster/messages.mu:313 */
+/** spec/cluster/messages.mu:315 */
 export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:316) */
+/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:318) */
 export function precedes(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** A boolean as the value of an attribute. (spec/cluster/messages.mu:322) */
+/** A boolean as the value of an attribute. (spec/cluster/messages.mu:324) */
 export function booleanValue(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:326) */
+/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:328) */
 export function withTransientAttributes(
   given2: Cluster,
   written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -1135,8 +1148,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '329:44'), valueAt(written, n, '329:64')),
-          '329:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '331:44'), valueAt(written, n, '331:64')),
+          '331:5',
         ),
       }),
     })

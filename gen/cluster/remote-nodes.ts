@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'a282b8cf99806d74b8eda26e213adce4264afb70c77e0f7ad9c7bbfcade8d33f',
+  hash: 'a070f8546905838752938a6a86f823e8d01bbd8303bb49cec37854e601d2ee7e',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -62,6 +62,8 @@ import {
   ObeyShape,
   type Order,
   OrderShape,
+  type ProtocolAgreed,
+  ProtocolAgreedShape,
   type Reconfigured,
   ReconfiguredShape,
   type Serving,
@@ -146,25 +148,25 @@ const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
- * them. (spec/cluster/replication.mu:38)
+ * them. (spec/cluster/replication.mu:39)
  */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** From the store, at startup. (spec/cluster/replication.mu:42) */
+/** From the store, at startup. (spec/cluster/replication.mu:43) */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** To the store. (spec/cluster/replication.mu:44) */
+/** To the store. (spec/cluster/replication.mu:45) */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
  * To the runtime, on each new ring: make this losing configuration available to the operator.
- * (spec/cluster/replication.mu:46)
+ * (spec/cluster/replication.mu:47)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
  * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
- * (spec/cluster/replication.mu:49)
+ * (spec/cluster/replication.mu:50)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
@@ -176,7 +178,7 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:72)
+ * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:73)
  */
 export type Pending = Rec & {
   readonly order: Order
@@ -188,7 +190,7 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:82) */
+/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:83) */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean; readonly protocol: number }
 
 export const StoredShape: RecordShape = {
@@ -271,6 +273,7 @@ const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'de
 const HasDigest$ = maker<CibWord>('kind', 'ring', 'digest')
 const Offers$ = maker<CibWord>('kind', 'ring', 'revision', 'served', 'protocol')
 const Offer$ = maker<Offer>('revision', 'served', 'protocol')
+const ProtocolAgreed$ = maker<ProtocolAgreed>('kind', 'protocol')
 const Hands$ = maker<CibWord>('kind', 'ring', 'configuration')
 const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
 const CheckSpace$ = maker<CheckSpace>('kind', 'request', 'bytes')
@@ -300,28 +303,28 @@ export const mostDiscarded: number = 8
 
 /**
  * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
- * (spec/cluster/replication.mu:52)
+ * (spec/cluster/replication.mu:53)
  */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:53 */
+/** spec/cluster/replication.mu:54 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:85) */
+/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:86) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '88:13')
+    const h = valueAt(cluster.hosts, n, '89:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '89:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '90:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -329,10 +332,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '90:84').permanent,
+              itemAt(cluster.cib.nodes, h, '91:84').permanent,
             ),
           }),
-          '89:5',
+          '90:5',
         ),
       }),
     })
@@ -340,16 +343,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:96) */
+/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:97) */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '100:28').permanent, emptyContext), 'standby', false)
+      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '101:28').permanent, emptyContext), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:104) */
+/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:105) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -357,7 +360,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:112) */
+/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:113) */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -371,13 +374,13 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
 
 /**
  * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/replication.mu:119)
+ * (spec/cluster/replication.mu:120)
  */
 export function isPerishable(order: Order): boolean {
   return order.kind === 'LeaseTicket' || order.kind === 'ConfirmFenced' || order.kind === 'Fence'
 }
 
-/** spec/cluster/replication.mu:122 */
+/** spec/cluster/replication.mu:123 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -419,13 +422,13 @@ function reactOfCibStore(name: string): Reaction<CibStoreWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:60 */
+/** spec/cluster/replication.mu:61 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
 }
 
-/** spec/cluster/replication.mu:61 */
+/** spec/cluster/replication.mu:62 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
   state.stored = x.wrote(0, now)
@@ -438,7 +441,7 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 61, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'assign', file, line: 62, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
@@ -452,13 +455,13 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 
 /**
  * The disk. It is a separate machine so that models can replace it with one that fails.
- * (spec/cluster/replication.mu:56)
+ * (spec/cluster/replication.mu:57)
  */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, emits: CibLoaded, messages: never }> = {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '1fa37b6bc345101a24a58fe4b03e0f3e2e0218eca852f5c2cbf915cfe1540385',
+  hash: '8afd4197b3512d98b27c95a0afadff68fe91026e0ff53c5e5e51befb5d988e04',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -644,7 +647,7 @@ function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked):
   }
 }
 
-/** spec/cluster/replication.mu:168 */
+/** spec/cluster/replication.mu:169 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
   if (!x.asked(46, stored !== null)) return x.refuse(46) // no CIB is stored, so the initial one applies
@@ -655,7 +658,7 @@ function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   } else {}
 }
 
-/** spec/cluster/replication.mu:174 */
+/** spec/cluster/replication.mu:175 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
   if (!x.asked(49, size(state.loaded) === 0)) return x.refuse(49) // a stored CIB was loaded
@@ -674,12 +677,12 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:196 */
+/** spec/cluster/replication.mu:197 */
 function onTransitional(x: ReplicatorWork): void {
   x.become(51, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:197 */
+/** spec/cluster/replication.mu:198 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
   x.become(52, 'Syncing')
@@ -705,7 +708,7 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:213 */
+/** spec/cluster/replication.mu:214 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
   if (!x.asked(61, same(ring, state.synced))) return x.refuse(61) // the input is from an earlier ring
@@ -724,7 +727,7 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:222 */
+/** spec/cluster/replication.mu:223 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
@@ -744,7 +747,8 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
         )
         // some members have not offered their revision yet
         if (!x.asked(68, subset(state.replicas, keysOf(state.offers)))) return x.refuse(68)
-        state.protocol = x.wrote(69, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '228:21'))
+        state.protocol = x.wrote(69, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '229:21'))
+        x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
         if (x.asked(70, allHaveIt(x))) {
           adopt(x, configuration(x))
         } else if (x.asked(71, self === newest(x))) {
@@ -823,7 +827,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:290)
+ * (spec/cluster/replication.mu:292)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
@@ -842,7 +846,7 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:307 */
+/** spec/cluster/replication.mu:309 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
   if (!x.asked(88, !has(keysOf(state.pending), id))) return x.refuse(88) // the request is already pending
@@ -873,13 +877,13 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   }
 }
 
-/** spec/cluster/replication.mu:320 */
+/** spec/cluster/replication.mu:322 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
   state.pending = x.wrote(93, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:446) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:448) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const now = withNodesChanged(
@@ -986,7 +990,7 @@ function failForSpace(x: ReplicatorWork, id: number, node: NodeId, refused: bool
   answer(x, id, false)
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:189) */
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:190) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
   state.loaded = x.wrote(7, List.of<Configuration>(now))
@@ -996,7 +1000,7 @@ function store(x: ReplicatorWork, now: Configuration): void {
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
  * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
- * (spec/cluster/replication.mu:273)
+ * (spec/cluster/replication.mu:275)
  */
 function adopt(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
@@ -1010,7 +1014,7 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '279:45'),
+      new: itemAt(given2.lineage, 0, '281:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -1023,14 +1027,14 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '284:53'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '286:53'))),
       }),
     }))
   }
   x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(given2), changed: redefined(before2, given2) }))
 }
 
-/** spec/cluster/replication.mu:317 */
+/** spec/cluster/replication.mu:319 */
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
@@ -1038,15 +1042,15 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: Asked$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '318:52').order,
-      base: valueAt(state.pending, id, '318:77').base,
+      order: valueAt(state.pending, id, '320:52').order,
+      base: valueAt(state.pending, id, '320:77').base,
     }),
   }))
 }
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:323)
+ * (spec/cluster/replication.mu:325)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -1099,25 +1103,25 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   if (!x.asked(18, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     19,
-    put(state.pending, id, alter(valueAt(state.pending, id, '339:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '341:5'), { waiting: state.replicas })),
   )
   if (x.asked(20, !same(revision(x), before2))) {
     state.pending = x.wrote(
       21,
-      put(state.pending, id, alter(valueAt(state.pending, id, '340:31'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '342:31'), { revision: revision(x) })),
     )
   }
   if (x.asked(22, order.kind === 'Revise')) {
     state.pending = x.wrote(
       23,
-      put(state.pending, id, alter(valueAt(state.pending, id, '341:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '343:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     24,
-    put(state.pending, id, alter(valueAt(state.pending, id, '342:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '344:5'), { refused: !accepted })),
   )
-  if (x.asked(25, !accepted && !valueAt(state.pending, id, '345:29').repeated)) {
+  if (x.asked(25, !accepted && !valueAt(state.pending, id, '347:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -1128,7 +1132,7 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:353)
+ * (spec/cluster/replication.mu:355)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
@@ -1153,7 +1157,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   revise(
     x,
-    alter(redefining(x, itemAt(results, 0, '373:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '375:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -1164,7 +1168,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:386)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:388)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
@@ -1175,13 +1179,13 @@ function confirmEpoch(x: ReplicatorWork): void {
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:394) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:396) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(33, valueAt(state.pending, id, '395:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '396:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(34, put(state.pending, id, alter(valueAt(state.pending, id, '397:5'), { waiting })))
+  if (!x.asked(33, valueAt(state.pending, id, '397:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '398:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(34, put(state.pending, id, alter(valueAt(state.pending, id, '399:5'), { waiting })))
   if (x.asked(35, size(waiting) === 0)) {
     answer(x, id, true)
   }
@@ -1189,15 +1193,15 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:402)
+ * (spec/cluster/replication.mu:404)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '403:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '405:32').refused
   if (x.asked(36, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '405:11').revision
+  const made = valueAt(state.pending, id, '407:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(37, done2 && made.epoch > 0)) {
@@ -1217,7 +1221,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:417)
+ * (spec/cluster/replication.mu:419)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -1238,7 +1242,7 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:440 */
+/** spec/cluster/replication.mu:442 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
   state.discarded = x.wrote(39, List.of<Configuration>())
@@ -1247,7 +1251,7 @@ function forgetConflicts(x: ReplicatorWork): void {
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:458)
+ * (spec/cluster/replication.mu:460)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -1263,37 +1267,37 @@ function needsSpaceCheck({ config, state }: ReplicatorReading, edit: Edit): bool
     (size(state.fullDisks) !== 0 || edit.bytes > largestUncheckedEdit)
 }
 
-/** spec/cluster/replication.mu:165 */
-function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '165:39')
-}
-
 /** spec/cluster/replication.mu:166 */
-function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '166:29').lineage, 0, '166:29')
+function configuration({ state }: ReplicatorReading): Configuration {
+  return itemAt(state.loaded, 0, '166:39')
 }
 
-/** spec/cluster/replication.mu:252 */
+/** spec/cluster/replication.mu:167 */
+function revision({ state }: ReplicatorReading): Revision {
+  return itemAt(itemAt(state.loaded, 0, '167:29').lineage, 0, '167:29')
+}
+
+/** spec/cluster/replication.mu:254 */
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
   return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
 }
 
-/** spec/cluster/replication.mu:254 */
+/** spec/cluster/replication.mu:256 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return pairs(state.offers).every(
-    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '255:50').revision) &&
+    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '257:50').revision) &&
       get(state.digests, n) === get(state.digests, self)
   )
 }
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication.mu:259)
+ * fenced. (spec/cluster/replication.mu:261)
  */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(state.replicas, '260:16')
+  let best: NodeId = min(state.replicas, '262:16')
   for (const [n, offer] of pairs(state.offers)) {
-    const other = valueAt(state.offers, best, '262:19')
+    const other = valueAt(state.offers, best, '264:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -1304,21 +1308,21 @@ function newest({ state }: ReplicatorReading): NodeId {
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:381)
+ * (spec/cluster/replication.mu:383)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:413 */
+/** spec/cluster/replication.mu:415 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '413:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '415:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:433)
+ * (spec/cluster/replication.mu:435)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -1352,93 +1356,93 @@ const sitesOfReplicator: readonly Site[] = [
   /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 72, column: 8, text: 'not enough' },
   /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 75, column: 15, text: 'pending[id].unchecked == {}' },
   /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 82, column: 8, text: 'config.checksStorage and changesConfiguration(order)' },
-  /* 7 */ { kind: 'assign', file, line: 190, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 8 */ { kind: 'if', file, line: 275, column: 8, text: 'given != before' },
-  /* 9 */ { kind: 'if', file, line: 278, column: 10, text: 'conflict' },
-  /* 10 */ { kind: 'assign', file, line: 278, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 11 */ { kind: 'if', file, line: 283, column: 8, text: 'discarded != []' },
-  /* 12 */ { kind: 'where', file, line: 328, column: 26, text: 'allowed' },
-  /* 13 */ { kind: 'where', file, line: 329, column: 41, text: 'allowed' },
-  /* 14 */ { kind: 'where', file, line: 330, column: 34, text: 'allowed' },
-  /* 15 */ { kind: 'where', file, line: 334, column: 38, text: 'not granted' },
-  /* 16 */ { kind: 'if', file, line: 335, column: 15, text: 'allowed' },
-  /* 17 */ { kind: 'if', file, line: 337, column: 8, text: 'allowed' },
-  /* 18 */ { kind: 'when', file, line: 338, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 19 */ { kind: 'assign', file, line: 339, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 20 */ { kind: 'if', file, line: 340, column: 8, text: 'revision() != before' },
-  /* 21 */ { kind: 'assign', file, line: 340, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 22 */ { kind: 'if', file, line: 341, column: 8, text: 'order is Revise(_)' },
-  /* 23 */ { kind: 'assign', file, line: 341, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 24 */ { kind: 'assign', file, line: 342, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 25 */ { kind: 'if', file, line: 345, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 26 */ { kind: 'if', file, line: 349, column: 8, text: 'not allowed' },
-  /* 27 */ { kind: 'if', file, line: 355, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 28 */ { kind: 'if', file, line: 360, column: 8, text: 'results == []' },
-  /* 29 */ { kind: 'if', file, line: 364, column: 8, text: 'edit.content == Unchanged' },
-  /* 30 */ { kind: 'if', file, line: 367, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 31 */ { kind: 'if', file, line: 370, column: 8, text: 'edit.resolves' },
-  /* 32 */ { kind: 'when', file, line: 387, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 33 */ { kind: 'when', file, line: 395, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 34 */ { kind: 'assign', file, line: 397, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 35 */ { kind: 'if', file, line: 398, column: 8, text: 'waiting == {}' },
-  /* 36 */ { kind: 'if', file, line: 404, column: 8, text: 'decided and not done' },
-  /* 37 */ { kind: 'where', file, line: 406, column: 24, text: 'done and made.epoch > 0' },
-  /* 38 */ { kind: 'assign', file, line: 409, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 39 */ { kind: 'assign', file, line: 441, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 40 */ { kind: 'assign', file, line: 442, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 7 */ { kind: 'assign', file, line: 191, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 8 */ { kind: 'if', file, line: 277, column: 8, text: 'given != before' },
+  /* 9 */ { kind: 'if', file, line: 280, column: 10, text: 'conflict' },
+  /* 10 */ { kind: 'assign', file, line: 280, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 11 */ { kind: 'if', file, line: 285, column: 8, text: 'discarded != []' },
+  /* 12 */ { kind: 'where', file, line: 330, column: 26, text: 'allowed' },
+  /* 13 */ { kind: 'where', file, line: 331, column: 41, text: 'allowed' },
+  /* 14 */ { kind: 'where', file, line: 332, column: 34, text: 'allowed' },
+  /* 15 */ { kind: 'where', file, line: 336, column: 38, text: 'not granted' },
+  /* 16 */ { kind: 'if', file, line: 337, column: 15, text: 'allowed' },
+  /* 17 */ { kind: 'if', file, line: 339, column: 8, text: 'allowed' },
+  /* 18 */ { kind: 'when', file, line: 340, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 19 */ { kind: 'assign', file, line: 341, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 20 */ { kind: 'if', file, line: 342, column: 8, text: 'revision() != before' },
+  /* 21 */ { kind: 'assign', file, line: 342, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 22 */ { kind: 'if', file, line: 343, column: 8, text: 'order is Revise(_)' },
+  /* 23 */ { kind: 'assign', file, line: 343, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 24 */ { kind: 'assign', file, line: 344, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 25 */ { kind: 'if', file, line: 347, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 26 */ { kind: 'if', file, line: 351, column: 8, text: 'not allowed' },
+  /* 27 */ { kind: 'if', file, line: 357, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 28 */ { kind: 'if', file, line: 362, column: 8, text: 'results == []' },
+  /* 29 */ { kind: 'if', file, line: 366, column: 8, text: 'edit.content == Unchanged' },
+  /* 30 */ { kind: 'if', file, line: 369, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 31 */ { kind: 'if', file, line: 372, column: 8, text: 'edit.resolves' },
+  /* 32 */ { kind: 'when', file, line: 389, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 33 */ { kind: 'when', file, line: 397, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 34 */ { kind: 'assign', file, line: 399, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 35 */ { kind: 'if', file, line: 400, column: 8, text: 'waiting == {}' },
+  /* 36 */ { kind: 'if', file, line: 406, column: 8, text: 'decided and not done' },
+  /* 37 */ { kind: 'where', file, line: 408, column: 24, text: 'done and made.epoch > 0' },
+  /* 38 */ { kind: 'assign', file, line: 411, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 39 */ { kind: 'assign', file, line: 443, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 40 */ { kind: 'assign', file, line: 444, column: 5, text: 'conflicts := {}', field: 'conflicts' },
   /* 41 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
   /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
   /* 43 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
   /* 44 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 89, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
   /* 45 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 90, column: 8, text: 'stored' },
-  /* 46 */ { kind: 'when', file, line: 169, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 47 */ { kind: 'assign', file, line: 170, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 48 */ { kind: 'assign', file, line: 171, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 49 */ { kind: 'when', file, line: 175, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 50 */ { kind: 'assign', file, line: 176, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 51 */ { kind: 'assign', file, line: 196, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 52 */ { kind: 'assign', file, line: 198, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 53 */ { kind: 'assign', file, line: 199, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 54 */ { kind: 'assign', file, line: 200, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 55 */ { kind: 'assign', file, line: 201, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 56 */ { kind: 'assign', file, line: 202, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 57 */ { kind: 'assign', file, line: 203, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 58 */ { kind: 'assign', file, line: 204, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 59 */ { kind: 'if', file, line: 206, column: 10, text: 'isPerishable(p.order)' },
-  /* 60 */ { kind: 'assign', file, line: 209, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 61 */ { kind: 'when', file, line: 214, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 62 */ { kind: 'if', file, line: 215, column: 8, text: 'diskFull' },
-  /* 63 */ { kind: 'if', file, line: 216, column: 8, text: 'config.comparesDigests' },
-  /* 64 */ { kind: 'where', file, line: 224, column: 37, text: 'ring == synced' },
-  /* 65 */ { kind: 'assign', file, line: 224, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 66 */ { kind: 'where', file, line: 225, column: 59, text: 'ring == synced' },
-  /* 67 */ { kind: 'assign', file, line: 226, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 68 */ { kind: 'when', file, line: 227, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 69 */ { kind: 'assign', file, line: 228, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 70 */ { kind: 'if', file, line: 229, column: 12, text: 'allHaveIt()' },
-  /* 71 */ { kind: 'if', file, line: 231, column: 19, text: 'self == newest()' },
-  /* 72 */ { kind: 'assign', file, line: 234, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 73 */ { kind: 'where', file, line: 236, column: 34, text: 'ring == synced' },
-  /* 74 */ { kind: 'assign', file, line: 237, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 75 */ { kind: 'where', file, line: 238, column: 47, text: 'phase == Accepting' },
-  /* 76 */ { kind: 'where', file, line: 239, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 77 */ { kind: 'where', file, line: 240, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 78 */ { kind: 'where', file, line: 241, column: 36, text: 'ring == synced' },
-  /* 79 */ { kind: 'assign', file, line: 241, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 80 */ { kind: 'where', file, line: 243, column: 42, text: 'ring == synced' },
-  /* 81 */ { kind: 'where', file, line: 247, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 82 */ { kind: 'if', file, line: 291, column: 8, text: 'phase == Syncing' },
-  /* 83 */ { kind: 'assign', file, line: 294, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 84 */ { kind: 'assign', file, line: 295, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 85 */ { kind: 'when', file, line: 296, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 86 */ { kind: 'assign', file, line: 297, column: 5, text: 'served := true', field: 'served' },
-  /* 87 */ { kind: 'if', file, line: 299, column: 8, text: 'revision().ring.seq == 0' },
-  /* 88 */ { kind: 'when', file, line: 308, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 89 */ { kind: 'if', file, line: 309, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 90 */ { kind: 'assign', file, line: 314, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 91 */ { kind: 'if', file, line: 315, column: 8, text: 'phase == Accepting' },
-  /* 92 */ { kind: 'if', file, line: 315, column: 50, text: 'isPerishable(order)' },
-  /* 93 */ { kind: 'assign', file, line: 320, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 46 */ { kind: 'when', file, line: 170, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 47 */ { kind: 'assign', file, line: 171, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 48 */ { kind: 'assign', file, line: 172, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 49 */ { kind: 'when', file, line: 176, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 50 */ { kind: 'assign', file, line: 177, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 51 */ { kind: 'assign', file, line: 197, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 52 */ { kind: 'assign', file, line: 199, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 53 */ { kind: 'assign', file, line: 200, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 54 */ { kind: 'assign', file, line: 201, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 55 */ { kind: 'assign', file, line: 202, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 56 */ { kind: 'assign', file, line: 203, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 57 */ { kind: 'assign', file, line: 204, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 58 */ { kind: 'assign', file, line: 205, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 59 */ { kind: 'if', file, line: 207, column: 10, text: 'isPerishable(p.order)' },
+  /* 60 */ { kind: 'assign', file, line: 210, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 61 */ { kind: 'when', file, line: 215, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 62 */ { kind: 'if', file, line: 216, column: 8, text: 'diskFull' },
+  /* 63 */ { kind: 'if', file, line: 217, column: 8, text: 'config.comparesDigests' },
+  /* 64 */ { kind: 'where', file, line: 225, column: 37, text: 'ring == synced' },
+  /* 65 */ { kind: 'assign', file, line: 225, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 66 */ { kind: 'where', file, line: 226, column: 59, text: 'ring == synced' },
+  /* 67 */ { kind: 'assign', file, line: 227, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 68 */ { kind: 'when', file, line: 228, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 69 */ { kind: 'assign', file, line: 229, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 70 */ { kind: 'if', file, line: 231, column: 12, text: 'allHaveIt()' },
+  /* 71 */ { kind: 'if', file, line: 233, column: 19, text: 'self == newest()' },
+  /* 72 */ { kind: 'assign', file, line: 236, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 73 */ { kind: 'where', file, line: 238, column: 34, text: 'ring == synced' },
+  /* 74 */ { kind: 'assign', file, line: 239, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 75 */ { kind: 'where', file, line: 240, column: 47, text: 'phase == Accepting' },
+  /* 76 */ { kind: 'where', file, line: 241, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 77 */ { kind: 'where', file, line: 242, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 78 */ { kind: 'where', file, line: 243, column: 36, text: 'ring == synced' },
+  /* 79 */ { kind: 'assign', file, line: 243, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 80 */ { kind: 'where', file, line: 245, column: 42, text: 'ring == synced' },
+  /* 81 */ { kind: 'where', file, line: 249, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 82 */ { kind: 'if', file, line: 293, column: 8, text: 'phase == Syncing' },
+  /* 83 */ { kind: 'assign', file, line: 296, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 84 */ { kind: 'assign', file, line: 297, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 85 */ { kind: 'when', file, line: 298, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 86 */ { kind: 'assign', file, line: 299, column: 5, text: 'served := true', field: 'served' },
+  /* 87 */ { kind: 'if', file, line: 301, column: 8, text: 'revision().ring.seq == 0' },
+  /* 88 */ { kind: 'when', file, line: 310, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 89 */ { kind: 'if', file, line: 311, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 90 */ { kind: 'assign', file, line: 316, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 91 */ { kind: 'if', file, line: 317, column: 8, text: 'phase == Accepting' },
+  /* 92 */ { kind: 'if', file, line: 317, column: 50, text: 'isPerishable(order)' },
+  /* 93 */ { kind: 'assign', file, line: 322, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -1466,7 +1470,7 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:124 */
+/** spec/cluster/replication.mu:125 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: DiskChanged
     | SpaceChecked
@@ -1495,6 +1499,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | Answer
     | Reconfigured
     | Loaded
+    | ProtocolAgreed
     | CheckSpace
     | InForce,
   messages: never,
@@ -1502,7 +1507,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '59eb4db19813648982ada23915cd77aac04ec89e124aec4c74d9facd35f6f2a6',
+  hash: '6c99e0e5f669bed6892deac731db4321eb79f3b69c919deacf5592680199848b',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,
@@ -1539,6 +1544,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     AnswerShape,
     ReconfiguredShape,
     LoadedShape,
+    ProtocolAgreedShape,
     CheckSpaceShape,
     InForceShape,
   ],

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'c8d493c452687987e335fed131d4d4530ab3f0b7b2d0e919dd55e0714c0a65e1',
+  hash: '1f2f56490d23f788eb02827746787c317f12daad060486f0425e47a45870a14e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -38,7 +38,7 @@ import { optionsOf } from '../policy/unpack/options.ts'
 const file = 'spec/cluster/ticket-loss.mu'
 const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/ticket-loss.mu:195 */
+/** spec/cluster/ticket-loss.mu:207 */
 export type RoleStep = Rec & {
   readonly host: number
   readonly name: string
@@ -377,8 +377,28 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
 }
 
 /**
+ * Removes the starts and promotions of resources whose opposite may be active. The scheduler holds back only an inactive resource, and
+ * would recover one whose probe has failed. `NotOwningProbeFails` (cluster/models/unowned) checks that.
+ * (spec/cluster/ticket-loss.mu:185)
+ */
+export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+  let held: SortedSet<number> = emptySet<number>()
+  for (const t of waitingIn(work).items) {
+    const names = dependents(work.cib, t)
+    const task: string = t.role === promoted ? 'promote' : 'start'
+    held = union(
+      held,
+      setOf<number>(
+        pairs(steps).filter(([id, s]) => taskOf(s) === task && has(names, roleStepOf(s).name)).map(([id, s]) => id),
+      ),
+    )
+  }
+  return size(held) === 0 ? steps : dropKeys(steps, withSuccessors(steps, held))
+}
+
+/**
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
- * that one. (spec/cluster/ticket-loss.mu:185)
+ * that one. (spec/cluster/ticket-loss.mu:197)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && endsAnyRole(steps)
@@ -388,17 +408,17 @@ export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean 
  * Whether a resource is stopped or demoted, and does not regain that role on the same node. A restart must not count: the scheduler
  * can plan the same one in every transition, as Pacemaker's does behind a clone with an instance that cannot start. Waiting for a graph
  * without it would then restart that resource for ever. `RevokeBesideRestart` (cluster/models/settling) checks that.
- * (spec/cluster/ticket-loss.mu:190)
+ * (spec/cluster/ticket-loss.mu:202)
  */
 export function endsAnyRole(steps: SortedMap<number, Step>): boolean {
   const operations = setOf<RoleStep>(steps.values.map(s => roleStepOf(s)))
   const reverse2 = mapOf<string, string>([['stop', 'start'], ['demote', 'promote']])
   return operations.items.some(
-    o => has(keysOf(reverse2), o.task) && !has(operations, alter(o, { task: valueAt(reverse2, o.task, '193:77') }))
+    o => has(keysOf(reverse2), o.task) && !has(operations, alter(o, { task: valueAt(reverse2, o.task, '205:77') }))
   )
 }
 
-/** spec/cluster/ticket-loss.mu:196 */
+/** spec/cluster/ticket-loss.mu:208 */
 export function roleStepOf(step: Step): RoleStep {
   const it = step.deed
   if (it.kind === 'Runs') {

@@ -52,6 +52,7 @@
 
 use totem/types: Ring
 use policy/values: Value, merged, emptyContext, boolValue
+use cluster/versions: protocolVersion
 use cluster/outcomes: Job, AgentResult, NodeHistory, emptyHistory, nodeHistoryOf, withAgentResult
 use cluster/attribute-values: AttributeValue
 use cluster/fencer: Request, TargetRuns
@@ -90,6 +91,8 @@ machine Controller {
     replica: Replica = Replica(place: SequenceNumber(ring: Ring(rep: self, seq: 0), index: 0), cluster: config.initial)
     /// For each node, the sequence number of the ring from which the replica's information about it dates.
     asOf: map<Node, int> = {}
+    /// The version of the controllers' protocol that the current ring uses.
+    ringProtocol: int = protocolVersion
     /// The current ring.
     ring: Ring = Ring(rep: self, seq: 0)
     /// Its members; empty during a transitional configuration.

@@ -250,6 +250,8 @@ signal TicketStopped(ticket: text)
 signal FirstCib(cluster: Cluster)
 /// From replication, at startup: the stored CIB.
 signal Loaded(cluster: Cluster)
+/// From replication, before `Synchronized`: the new ring uses this version of the protocol.
+signal ProtocolAgreed(protocol: int)
 /// From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
 /// this node's previous configuration.
 signal Synchronized(cluster: Cluster, changed: set<text>)

@@ -26,7 +26,8 @@ use cluster/properties: Revised, Acknowledged, Superseded, InForce
 use cluster/nodelist: AmendNodes
 use policy/values: NameValueSet, merged, emptyContext, boolValue
 use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announced, SubmitRequest, RequestAnswered,
-  Withdraw, FirstCib, Loaded, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue, ringNodesOf
+  Withdraw, FirstCib, Loaded, ProtocolAgreed, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue,
+  ringNodesOf
 use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
 use cluster/versions: protocolVersion
@@ -226,6 +227,7 @@ machine Replicator {
         offers[from] := Offer(revision: theirs, served: running, protocol: version)
         when replicas subset keys(offers) else "some members have not offered their revision yet"
         protocol := min([offer.protocol for _, offer in offers])
+        emit ProtocolAgreed(protocol)
         if allHaveIt() {
           adopt(configuration())
         } else if self == newest() {

@@ -180,6 +180,18 @@ fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
   return steps
 }
 
+/// Removes the starts and promotions of resources whose opposite may be active. The scheduler holds back only an inactive resource, and
+/// would recover one whose probe has failed. `NotOwningProbeFails` (cluster/models/unowned) checks that.
+fn withoutWaitingStarts(steps: map<int, Step>, work: SchedulerState): map<int, Step> {
+  var held: set<int> = {}
+  for t in waitingIn(work) {
+    let names = dependents(work.cib, t)
+    let task = if t.role == promoted then "promote" else "start"
+    held := held + { id for id, s in steps where taskOf(s) == task and roleStepOf(s).name in names }
+  }
+  return if held == {} then steps else steps - withSuccessors(steps, held)
+}
+
 /// Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
 /// that one.
 fn handsOver(work: SchedulerState, steps: map<int, Step>): bool = waitingIn(work) != [] and endsAnyRole(steps)

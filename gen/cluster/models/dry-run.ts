@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '558f20c10fbe77863f5e789c20aafcb57f1fbc0f80b9db1578daefc91e5b3f48',
+  hash: '1d3ed335059ff00edd5d2cfff08242f2b67a050a218798ab0607518fe7af68a0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '1ff7d5a848612d178fc2ef0201e7519afc539eb895d4e83d23946659e3720f06',
+  hash: 'a26702b249a98b6cbed2eb41c9d3fa4380c90f61f16d405ff8ea8fe5d8e18e87',
   config: settings.fields,
   phases: [],
   state: rules.state,

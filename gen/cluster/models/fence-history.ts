@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '27c910f794788dfde43ed9c67205ca90e3d9ff030c780c564d8e3f60999ae01a',
+  hash: 'ba9d70872bb5a803ec709991f8d24c373878bba51ee67df3fc25ee2c85beefd6',
   config: settings.fields,
   phases: [],
   state: rules.state,

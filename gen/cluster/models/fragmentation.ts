@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '3901184ec81e05c8c1dfb44b9b10efc2f3b6a3b5fc48e1715f4ed67ab65f1e7e',
+  hash: '5c23f3248d7e2d57b3a4834ba1f60d3dfb8cdc66d1f505621527fbea421981d0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'b20029f9035e3f49a30df5c6349d18ee18dd9b10429ac0c845cb6a96237c58b2',
+  hash: '7d69630912ad6e08f8aa8e77c99db50f125e816967bfe08014e38b13c9b6b789',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'fcb6ff888554dacf6c819d972f291d367f0a0b3892ec6200d9001ab9d7cc3bb0',
+  hash: '5dbb8fc4ad6a9cf636687525ea93275b1add08afe8ad53faa42bfee6d9660ca5',
   config: settings.fields,
   phases: [],
   state: rules.state,

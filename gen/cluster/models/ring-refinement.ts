@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '144eca1ca72dcf137c6c852a580bc11e32226e119c1cbbc1585a25a573c266e0',
+  hash: '81d11d56d098df823e5b855cbe7e9f4fc8e0f1c67d9a25a33aaadd05ea7122f0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -338,7 +338,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'f96a54fb8c1eb1f6190ee5f8a0a0439a730ca0f387b967b97056d7f7f5a7ae22',
+  hash: 'f8770823b830ee706f9b40eb92a0d42542c3f0e319da7b34521c0c531dfc494b',
   config: settings.fields,
   phases: [],
   state: rules.state,

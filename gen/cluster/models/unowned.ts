@@ -42,7 +42,10 @@ export function withReplica(given2: Cluster): Cluster {
   return alter(given2, { cib })
 }
 
-export interface TwoAgentsConfig {}
+export interface TwoAgentsConfig {
+  /** The probe of `web` fails while the replica runs. */
+  readonly probeFails: boolean
+}
 
 export interface TwoAgentsState {
   readonly services: SortedSet<string>
@@ -81,7 +84,7 @@ function react(name: string): Reaction<TwoAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/unowned.mu:31 */
+/** spec/cluster/models/unowned.mu:35 */
 function onRun(x: TwoAgentsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(2, job.task === 'start')) {
@@ -94,33 +97,38 @@ function onRun(x: TwoAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/unowned.mu:35 */
+/** spec/cluster/models/unowned.mu:39 */
 function onTakes(x: TwoAgentsWork, { job }: Takes): void {
   finish(x, job)
 }
 
-/** spec/cluster/models/unowned.mu:36 */
+/** spec/cluster/models/unowned.mu:40 */
 function finish(x: TwoAgentsWork, job: Job): void {
-  const { state } = x
+  const { config, state } = x
   if (x.asked(0, job.task === 'stop')) {
     state.services = x.wrote(1, without(state.services, setOf<string>([job.name])))
   }
-  const code: number = job.task === 'monitor' && !has(state.services, job.name) ? 7 : 0
+  const fails = config.probeFails && job.name === 'web' && has(state.services, 'replica')
+  const code: number = job.task !== 'monitor' || has(state.services, job.name) ? 0 : fails ? 1 : 7
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
 
 const settings: Settings<TwoAgentsConfig> = {
-  fields: [],
-  defaults: {},
+  fields: [
+    { name: 'probeFails', shape: { kind: 'bool' }, optional: true },
+  ],
+  defaults: {
+    probeFails: () => false,
+  },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 37, column: 8, text: 'job.task == "stop"' },
-  /* 1 */ { kind: 'assign', file, line: 37, column: 29, text: 'services := services - { job.name }', field: 'services' },
-  /* 2 */ { kind: 'if', file, line: 32, column: 8, text: 'job.task == "start"' },
-  /* 3 */ { kind: 'assign', file, line: 32, column: 30, text: 'services := services + { job.name }', field: 'services' },
-  /* 4 */ { kind: 'if', file, line: 33, column: 8, text: 'job.interval == 0' },
+  /* 0 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == "stop"' },
+  /* 1 */ { kind: 'assign', file, line: 41, column: 29, text: 'services := services - { job.name }', field: 'services' },
+  /* 2 */ { kind: 'if', file, line: 36, column: 8, text: 'job.task == "start"' },
+  /* 3 */ { kind: 'assign', file, line: 36, column: 30, text: 'services := services + { job.name }', field: 'services' },
+  /* 4 */ { kind: 'if', file, line: 37, column: 8, text: 'job.interval == 0' },
 ]
 
 const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
@@ -140,7 +148,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '962c17789e4cc650cee40d7d2e3706ed8ee666f916a593e7038b02de18ba26f1',
+  hash: '084f850caec68e3ce14497c29ccef0926a387cdd4064254d0877309540bb8bc7',
   config: settings.fields,
   phases: [],
   state: rules.state,

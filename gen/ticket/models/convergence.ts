@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'b7f2efac4f94a229cc2d3ac3bd9c49ae03a3b59515c526d7b709412d9b0e1687',
+  hash: '195d98a5860ca436e5eb104118bf9390aba0b1dc62ce7a3d5723d8f0bdd2283e',
   config: settings.fields,
   phases: [],
   state: rules.state,

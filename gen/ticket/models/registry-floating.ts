@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '3ca8baf4317f79949232263258cdbec3583d9965bb0317fe5bc9a0e75d07532d',
+  hash: 'dfee548094b994e4e34e3c157d662726ea8901dce34f5b10f0b9f1de6285c6a8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -22,12 +22,16 @@ use cluster/roster: rosterOf
 use cluster/steps: canonicalSteps, clearingsIn, promotingAfterProbes, fencingIn, hostOf, isUnblocked, probedResource,
   readySteps, mayEnablePromotion, stopsSurplusInstance, unabortable, withoutDoubtfulStarts
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, handsOver, mayRunWithoutTicket, urgentSteps,
-  isVacated, underDeadman, withoutStartupFencing, withoutTicket
+  isVacated, underDeadman, withoutStartupFencing, withoutTicket, withoutWaitingStarts
+use cluster/versions: oppositesProtocol
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
-  CancelRecurring, Drain, RemotesSettled, booleanValue, nodesBeingRebooted, withTransientAttributes, shutdownBarrierId
+  ProtocolAgreed, CancelRecurring, Drain, RemotesSettled, booleanValue, nodesBeingRebooted, withTransientAttributes,
+  shutdownBarrierId
 
 part of Controller {
+  on ProtocolAgreed(protocol) { ringProtocol := protocol }
+
   /// Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
   /// at the call, and is not stored.
   routine abortTransition(reason: text) {
@@ -196,7 +200,7 @@ part of Controller {
       else "nothing is urgent, so the aborted transition keeps its notifications"
     aborted := false
     restarting := {}
-    steps := next
+    steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next
     if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
     if away != {} { steps := independentOf(steps, transition.work, away) }
     let count = size(steps)

@@ -153,12 +153,12 @@ model PairStandby of ClusterGuarantees {
 
 /// Nodes 1 and 2 have a later release. A ring uses the newest protocol that all its members have, and the resource still fails over.
 model MixedReleases of ClusterGuarantees {
-  nodes members: 2 of Controlled {
+  nodes members: 2 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: sized(3) } }
+  nodes older: 1 of Controlled {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: sized(3) },
-    Replicator { protocol: 5 }
+    Replicator { protocol: 4 }
   }
-  nodes older: 1 of Controlled { RoomPort { room: 4, quorum: 2 }, Controller { initial: sized(3) } }
   nodes room: 1 of Rooms
   world {
     gone after DaemonExited
@@ -167,7 +167,7 @@ model MixedReleases of ClusterGuarantees {
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == 3
   always commonProtocol:
     forall n in members:
-      n.Controller.phase == Acting implies n.Replicator.protocol == (if 3 in n.replicas then 4 else 5)
+      n.Controller.phase == Acting implies n.Controller.ringProtocol == (if 3 in n.replicas then 4 else 5)
   sometimes failsOver: 2.Trials.active
   expect holds, distinct 93
 }

@@ -23,6 +23,10 @@ fn withReplica(given: Cluster): Cluster {
 
 /// A resource counts as running from the call of its start to the end of its stop, and outlives the daemon.
 machine TwoAgents {
+  config {
+    /// The probe of `web` fails while the replica runs.
+    probeFails: bool = false
+  }
   durable {
     services: set<text> = {}
   }
@@ -35,7 +39,8 @@ machine TwoAgents {
   on takes(job) { finish(job) }
   routine finish(job: Job) {
     if job.task == "stop" { services := services - { job.name } }
-    let code = if job.task == "monitor" and job.name not in services then 7 else 0
+    let fails = config.probeFails and job.name == "web" and "replica" in services
+    let code = if job.task != "monitor" or job.name in services then 0 else if fails then 1 else 7
     emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
   }
 }
@@ -64,4 +69,10 @@ model NotOwning {
   always eventually rests: 1.idle
   sometimes owns: "web" in 1.services
   expect holds, distinct 8_091
+}
+
+/// A failed probe makes `web` count as active, so the scheduler recovers it with a stop and a start.
+model NotOwningProbeFails of NotOwning {
+  nodes members { TwoAgents { probeFails: true } }
+  expect holds, distinct 11_268
 }

@@ -1,7 +1,7 @@
 /// Faults in the dependence on not owning a ticket.
 
 use cluster/controller: Controller
-use cluster/models/unowned: NotOwning
+use cluster/models/unowned: NotOwning, NotOwningProbeFails
 
 /// A restarted daemon starts the replica before it has found the service active.
 mutant ReplicaBeforeProbe of Controller on NotOwning {
@@ -13,4 +13,10 @@ mutant ReplicaBeforeProbe of Controller on NotOwning {
 mutant HandoverStalls of Controller on NotOwning {
   change `handsOver(transition.work, steps)` to `false`
   caught by followsTicket
+}
+
+/// The recovery after a failed probe starts the service while the replica is still stopping.
+mutant RecoversBesideOpposite of Controller on NotOwningProbeFails {
+  change `ringProtocol >= oppositesProtocol` to `false`
+  caught by neverBoth
 }
