@@ -192,8 +192,10 @@ function digestsOn(cluster: Cluster, { permanent, transient }: NodeEntry): Diges
   const find = known && parametersIn(known.document, known.resources, attributes)
   return (resource, outcome) => {
     const found = find?.(resource)
-    if (!known || !found || outcome.parameters === 'Restarting' || outcome.parameters === 'Unrecorded')
+    if (!known || outcome.parameters === 'Restarting' || outcome.parameters === 'Unrecorded')
       return { 'op-digest': outdatedDigest }
+    // The deletion of a resource counts as a change unless it had no parameters.
+    if (!found) return { 'op-digest': outcome.parameters === 'Same' ? digestOf(new Map()) : outdatedDigest }
     if (outcome.parameters === 'Reloadable') return { 'op-digest': outdatedDigest, ...nothingForcesRestart }
     return { 'op-digest': digestOf(digestedParameters(known.document, found, outcome, attributes).all) }
   }
