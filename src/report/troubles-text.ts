@@ -25,7 +25,7 @@ export function troublesText({ quorate, notes, nodes, resources }: ResourcesStat
   ]
   if (lines.length === 0) return ''
   const items = lines.map(line => `  * ${line}\n`).join('')
-  return `The cluster now (see muster resources):\n${items}The verdict is on its configuration, not on this state.\n\n`
+  return `The cluster now (see muster resource status):\n${items}The verdict is on its configuration, not on this state.\n\n`
 }
 
 function listed(what: string, names: readonly string[]): readonly string[] {

@@ -105,7 +105,7 @@ async function setUp(c: Cluster, host: Host, args: string, until?: string): Prom
   const steps = output.slice(output.indexOf('Next, on this machine:'))
   for (const [command] of steps.matchAll(/(?<=^ {5})\S.*/gm)) {
     if (until !== undefined && command.startsWith(until)) break
-    if (command.endsWith('muster resources')) await online(c)
+    if (command.endsWith('muster resource status')) await online(c)
     await typed(c, host, command)
   }
   await acceptedByPeers(c, c.hosts.find(one => c.runsStack(one)) as Host, '')

@@ -62,7 +62,7 @@ export function cleanup(resource: string | undefined, on: string | undefined): C
 export function restart(resource: string, on: string | undefined, timeout: number): Change {
   const request: NodeRequest = { do: 'resources-restart', resource, node: on, timeout }
   const interrupted = (signal: NodeJS.Signals): void => {
-    process.stderr.write(`muster resources: interrupted; the node completes the restart of ${resource}\n`)
+    process.stderr.write(`muster resource: interrupted; the node completes the restart of ${resource}\n`)
     process.kill(process.pid, signal)
   }
   const ifLost = `If the node has died, ${resource} may stay stopped: check on another node, and use muster resource enable ${shellWord(resource)}`

@@ -28,7 +28,7 @@ export function stepsToStart(conf: CorosyncConf, origin: Origin): Step[] {
   return [
     ...copyStep(copies(origin, nodes, origin.files)),
     { text: 'Start the nodes', commands: nodes.map(node => on(origin, node, start)) },
-    { text: 'See that all are online', commands: [on(origin, first, 'muster resources')] },
+    { text: 'See that all are online', commands: [on(origin, first, 'muster resource status')] },
     {
       text: `Add a fence device to the CIB${isPair(conf) ? `, ${raceAdvice}` : ''}, and test it`,
       commands: [

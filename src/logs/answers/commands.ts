@@ -19,7 +19,7 @@ const ofPacemaker: Commands = {
 }
 
 const ofMuster: Commands = {
-  failures: '`muster resources`',
+  failures: '`muster resource status`',
   votes: '`muster quorum` and `muster status`',
   fencingReason: '"decided to fence" in the logs of the other nodes',
   devices: () => 'the fence devices in `muster cib`',

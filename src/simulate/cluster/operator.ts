@@ -191,7 +191,7 @@ export function createOperator(world: World, dryRuns: DryRuns): Operator {
   }
 }
 
-/** `failures` and `refresh` stand for `crm_resource --cleanup -r` and `--refresh`. The other scopes are those of `muster resources`. */
+/** `failures` and `refresh` stand for `crm_resource --cleanup -r` and `--refresh`. The other scopes are those of `muster resource cleanup`. */
 function cleanupOf({ action, subject: resource }: Fault, node: string): object {
   if (action === 'failures') return { resource, refresh: false }
   if (action === 'refresh') return { refresh: true }

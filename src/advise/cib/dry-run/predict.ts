@@ -8,7 +8,7 @@ import { dryRun, type Proposal } from './dry-run.ts'
 
 type CibQuery = (request: object) => Promise<Proposal & { readonly cib: Element }>
 
-/** The dry run of the simulated operator. It asks the node as `muster resources --dry-run` does, and searches for no faults. */
+/** The dry run of the simulated operator. It asks the node as `--dry-run` does, and searches for no faults. */
 export const predict: Predict = async (ask, request, now) => {
   const cibOf: CibQuery = async asked => {
     const { xml, reloads } = (await ask(asked)) as unknown as Pick<Proposal, 'reloads'> & { readonly xml: string }

@@ -73,7 +73,7 @@ export function openReplica({ ticket, host, cib, owner, settings, localValues, n
   }
 
   function cluster(): SiteCib {
-    if (!cib) throw new Error('this member has no cluster: see --cib')
+    if (!cib) throw new Error('this member has no cluster: see --site-state and --ticket-command')
     return cib
   }
 
