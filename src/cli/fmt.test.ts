@@ -86,12 +86,12 @@ describe('muster fmt', () => {
 
 describe('muster explain', () => {
   test('explains a diagnostic, with a corrected example', async () => {
-    expect(await explain('mu008')).toBe(0)
+    expect(await explain(['mu008'])).toBe(0)
     expect(out).toMatch(/^MU008: reserved word used as a name\n[\s\S]*by: int[\s\S]*step: int/)
   })
 
   test('exits 4 for a code that does not exist', async () => {
-    expect(await explain('MU999')).toBe(4)
+    expect(await explain(['MU999'])).toBe(4)
     expect(err).toContain('MU999')
   })
 })

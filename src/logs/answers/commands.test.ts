@@ -13,9 +13,9 @@ async function report(line: string): Promise<string> {
 }
 
 test.each([
-  ['start of db failed with 1 (generic error)', '`muster resources`'],
-  ['db has reached its migration threshold of 3 on beta', '`muster resources`'],
-  ['db start: ERROR: no space left', '`muster resources`'],
+  ['start of db failed with 1 (generic error)', '`muster resource status`'],
+  ['db has reached its migration threshold of 3 on beta', '`muster resource status`'],
+  ['db start: ERROR: no space left', '`muster resource status`'],
   ['not quorate: 1 of 3 votes', '`muster quorum`'],
   ['beta is fenced', '"decided to fence"'],
   ['no fence device or level is configured for beta', '`muster cib`'],

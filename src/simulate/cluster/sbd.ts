@@ -47,7 +47,7 @@ export function runSbd(world: World): void {
     }
   }
 
-  /** `spec/cluster/sbd-fencing.mu` assumes that a majority hears of a stop, so the daemon goes on working until that was possible. */
+  /** `spec/cluster/sbd-fencing.mu` assumes that a majority hears of a stop, so the daemon keeps working until that was possible. */
   function followOperator(machine: Machine, sbd: Sbd): void {
     const isStopped = faultOn(world, machine, 'sbd-stopped') !== undefined
     if (!isStopped && !sbd.runs) Object.assign(sbd, started())
