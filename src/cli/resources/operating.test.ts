@@ -166,6 +166,21 @@ test('the history names changes without their values, and a rollback is one more
   )
 })
 
+test("a rollback leaves the ban of DRBD's handler as it is, and a replacement warns of its loss", async () => {
+  const id = 'drbd-fence-by-handler-r0'
+  const ban = `<rsc_location id="${id}" rsc="site" node="alpha" score="-1"/>`
+  const first = await exported()
+  await typed(
+    `cib replace ${saved(first.replace(/<constraints(\/?)>/, (_, empty) => `<constraints>${ban}${empty && '</constraints>'}`))}`,
+  )
+  expect((await typed('cib rollback 0')).stderr).toContain("DRBD's bans are not rolled back")
+  expect(await exported()).toContain(id)
+  for (const option of ['--dry-run', '--wait'])
+    expect((await typed(`cib replace ${saved(first)} --force ${option}`)).stderr).toContain(`this removes ${id}`)
+  await typed('cib rollback 1')
+  expect(await exported()).not.toContain(id)
+})
+
 test('attributes and maintenance show in the status, without secrets', async () => {
   await typed('resources --attribute alpha rack=1 password=made-up')
   await typed('resources --attribute 1 load=low --transient')

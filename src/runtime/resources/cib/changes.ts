@@ -39,16 +39,41 @@ export function patchSummary(patch: Element): string {
   return `patch: ${named.join(', ') || 'nothing'}${changes.length > 3 ? ` and ${changes.length - 3} more` : ''}`
 }
 
+/** The constraints with which DRBD's fence-peer handler keeps an outdated copy from being promoted. */
+function drbdBansIn(root: Element): readonly Element[] {
+  const locations = childrenOf(within(root, 'configuration', 'constraints'), 'rsc_location')
+  return locations.filter(({ attributes }) => attributes.id?.startsWith('drbd-fence-by-handler'))
+}
+
+/** Warns of each such constraint that a replacement of the whole CIB removes. */
+export function lostBanWarnings(current: Element, next: Element): string[] {
+  const kept = new Set(drbdBansIn(next).map(one => one.attributes.id))
+  return drbdBansIn(current)
+    .filter(one => !kept.has(one.attributes.id) && hasResourceOf(next, one))
+    .map(({ attributes }) => `this removes ${attributes.id}, so an outdated copy of ${attributes.rsc} can be promoted`)
+}
+
+function hasResourceOf(root: Element, { attributes }: Element): boolean {
+  const resources = within(root, 'configuration', 'resources')?.children ?? []
+  return resources.some(one => one.attributes.id === attributes.rsc)
+}
+
 /**
- * Agents record in node attributes, and in property sets such as `redis_replication`, which copy of a database is current. To
- * restore those could promote an outdated one, so they stay as they are.
+ * Agents record which copy of a database or disk is current: in node attributes, in property sets such as `redis_replication`, and in
+ * the constraints of DRBD's handler. To restore those could promote an outdated copy, so they stay as they are.
  */
 export function rolledBack(current: Element, old: Element): Element {
   const ofAgents = ({ attributes }: Element) => attributes.id?.endsWith('_replication') === true
   const section = (name: string) => within(current, 'configuration', name) as Element
-  const root = updating(old, ['configuration', 'nodes'], () => section('nodes'))
-  return updating(root, ['configuration', 'crm_config'], found => ({
+  const withNodes = updating(old, ['configuration', 'nodes'], () => section('nodes'))
+  const withProperties = updating(withNodes, ['configuration', 'crm_config'], found => ({
     ...found,
     children: [...found.children.filter(one => !ofAgents(one)), ...section('crm_config').children.filter(ofAgents)],
+  }))
+  const [oldBans, bans] = [drbdBansIn(old), drbdBansIn(current).filter(one => hasResourceOf(old, one))]
+  if (oldBans.length + bans.length === 0) return withProperties
+  return updating(withProperties, ['configuration', 'constraints'], found => ({
+    ...found,
+    children: [...found.children.filter(one => !oldBans.includes(one)), ...bans],
   }))
 }

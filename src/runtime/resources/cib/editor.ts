@@ -12,6 +12,7 @@ import { machineState } from '../machines.ts'
 import { agentMetadata } from '../metadata.ts'
 import { listedSatellites, ringMembersOf, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
+import { lostBanWarnings } from './changes.ts'
 import { epochOf, exported, storable } from './export.ts'
 import { reloadsBetween } from './reloads.ts'
 
@@ -108,7 +109,7 @@ export function createEditor(
           '\n',
         ),
       }
-    const warnings = [...made.warnings, ...missing]
+    const warnings = [...made.warnings, ...missing, ...(whole ? lostBanWarnings(root, result) : [])]
     const delta = clusterDelta(ClusterShape, before.cluster, made.cluster)
     const undo = sourceDelta(made.cluster.source, before.cluster.source)
     const bytes = expandedSize(delta) + undo.length + bytesPerEntry * (made.changed.size + 1) + maxSummaryLength

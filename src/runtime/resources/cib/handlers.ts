@@ -66,7 +66,8 @@ export function cibHandlers(editor: Editor, { node, state }: Pick<RequestsOption
       if ('error' in old) return old
       const result = await submit(dryRun, { summary, epoch, checkAgents, change: root => rolledBack(root, old) })
       if ('error' in result || diffOf(old, rolledBack(editor.current(), old)).children.length === 0) return result
-      const warning = "node attributes (standby too) and agents' replication properties are not rolled back"
+      const warning =
+        "node attributes (standby too), agents' replication properties and DRBD's bans are not rolled back"
       return { ...result, warnings: [...(result.warnings ?? []), warning] }
     },
   }
