@@ -6,6 +6,7 @@ import { draw } from '../../../src/search/reports.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import type { Check, Page } from './browser.ts'
 import { incident, incidentPage, replay, replayPage } from './incident.ts'
+import { trace, tracePage } from './trace.ts'
 
 const suite = 'viewer'
 const executablePath = process.env.MUSTER_CHROMIUM ?? '/usr/bin/chromium'
@@ -34,6 +35,11 @@ export async function viewer(): Promise<SuiteResult> {
         file: incidentPage(folder),
       },
       { name: 'a replay names its cause and remedy', play: replay, file: replayPage(folder) },
+      {
+        name: 'a trace shows message fields, and the lifeline of a restarted node',
+        play: trace,
+        file: tracePage(folder),
+      },
     ]
     for (const { name, play, file } of all) {
       const lines: string[] = []
@@ -52,7 +58,7 @@ export async function viewer(): Promise<SuiteResult> {
     await browser.close()
     rmSync(folder, { recursive: true })
   }
-  const played = Object.keys(scenarios).length + 2
+  const played = Object.keys(scenarios).length + 3
   return { suite, played, matched: played - failures.length, looks, failures, leftOut: [] }
 }
 
