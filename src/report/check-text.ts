@@ -1,6 +1,7 @@
 import type { Growth } from '../explore/results/growth.ts'
 import type { Finding, Report } from '../explore/results/report.ts'
 import { firstStep } from '../explore/results/rootless.ts'
+import { lostRank } from '../explore/spread/ranks.ts'
 
 /** The functions that colour terminal output. `plain` adds no colours. */
 export interface Colours {
@@ -23,7 +24,12 @@ export function checkText(report: Report, cpuSeconds: number, ink: Colours = pla
   for (const finding of report.findings) lines.push(...findingText(finding, ink))
   for (const one of report.vacuous) lines.push(...wrapped(`  never reached: ${one}`, 4))
   for (const one of report.neverTrue ?? []) lines.push(...wrapped(`  note: never true: ${one}`, 4).map(ink.dim))
-  if (report.limit !== undefined) {
+  if (report.limit === lostRank)
+    lines.push(
+      `  stopped at the limit of ${lostRank}: a process of the search, or its host, no longer answers.`,
+      '  If --checkpoint has written a file, --resume continues from it on any number of ranks.',
+    )
+  else if (report.limit !== undefined) {
     lines.push(
       `  stopped at the limit of ${report.limit}${report.phase ? ` (${report.phase})` : ''}.${report.grew ? ' What grew most:' : ''}`,
     )

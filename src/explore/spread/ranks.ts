@@ -13,6 +13,9 @@ export interface Ranks {
   readonly sent: () => number
 }
 
+/** The name under which an unresponsive rank is reported as a limit. */
+export const lostRank = 'a lost rank'
+
 /** Thrown by a collective that can never complete. The search reports the message as the limit that ended it. */
 export class RankLost extends Error {}
 

@@ -1,8 +1,5 @@
-import { type Collective, lengthOf, putAll, RankLost, type Ranks } from '../../explore/spread/ranks.ts'
+import { type Collective, lengthOf, lostRank, putAll, RankLost, type Ranks } from '../../explore/spread/ranks.ts'
 import type { Mpi, RankBuffer, Request } from './library.ts'
-
-/** The name under which an unresponsive rank is reported as a limit. */
-const lostRank = 'a lost rank'
 
 /** A waiting rank spins at first, because no sleep is that short. Afterwards it sleeps between tests. */
 const [spinMs, maxSleepMs] = [0.05, 10]
