@@ -8,10 +8,10 @@ export interface RunResult {
   readonly stderr: string
 }
 
-interface LaunchOptions {
+export interface LaunchOptions {
   /** If this is absent or 0, `mpirun` is not used. */
   readonly ranks?: number
-  /** The arguments that precede Node on the command line: options of `mpirun`, or a wrapper. */
+  /** The arguments that precede Node on the command line: options of `mpirun`, a wrapper, or another launcher. */
   readonly before?: readonly string[]
   /** Called at the first line of progress. */
   readonly underWay?: (launcher: ChildProcess) => void

@@ -4,8 +4,11 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { packageRoot } from '../../../src/specs/load.ts'
+import { addressOf } from '../../lab/bridge.ts'
+import { missingForNamespaces } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
-import { missingForMpi, muster, type RunResult } from './mpirun.ts'
+import { Hosts } from './hosts.ts'
+import { type LaunchOptions, missingForMpi, muster, type RunResult } from './mpirun.ts'
 
 /** A scenario fails by throwing. */
 type Scenario = (folder: string) => Promise<unknown>
@@ -88,26 +91,60 @@ const nightly: Readonly<Record<string, Scenario>> = {
   mutants: () => sameResult(2, 'mutate Manager --sample 4'),
 }
 
-/** Tests that a search on several Open MPI ranks of this machine gives the same results as a single process. */
+const onHosts = 'three hosts search over TCP, and two resume after one has lost power'
+
+async function threeHosts(folder: string): Promise<void> {
+  const hosts = new Hosts(folder, [1, 2, 3])
+  try {
+    const before = hosts.mpirun(1, 2, 3)
+    await sameResult({ before }, 'check Raft3211')
+    for (const id of [1, 2, 3]) assert.ok(hosts.sent(id) > 10_000_000, `host ${id} sent ${hosts.sent(id)} bytes`)
+
+    const file = path.join(folder, 'hosts')
+    const check = ['check', 'Raft3300', '--checkpoint', file]
+    assert.equal((await muster([...check, '--max-states', '1000000'], { before })).code, 2)
+    const resume = [...check, '--resume', file]
+    const lost = await muster(resume, { before, underWay: () => hosts.powerOff(3) })
+    assert.match(lost.stdout, /incomplete[\s\S]*limit of a lost rank.*\n.*--resume/, lost.stdout + lost.stderr)
+    assert.doesNotMatch(lost.stdout, /infinite/)
+    assert.ok(lost.stderr.includes(`on node ${addressOf(3)}`), lost.stderr)
+    assert.notEqual(lost.code, 0)
+
+    const { code, stdout, stderr } = await muster(resume, { before: hosts.mpirun(1, 2) })
+    assert.match(stdout, /holds {2}21,597,553 distinct, 317,424,016 generated/, stdout + stderr)
+    assert.match(stderr, /on 2 ranks/)
+    assert.equal(code, 0)
+  } finally {
+    hosts.remove()
+  }
+}
+
+/** Tests that a search on several Open MPI ranks gives the same results as a single process. */
 export async function mpi(): Promise<SuiteResult> {
   const suite = 'mpi'
   const missing = missingForMpi()
   if (missing && !process.env.CI) return skipped(suite, missing)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-mpi-'))
   const all = Object.entries({ ...scenarios, ...(process.env.MUSTER_NIGHTLY && nightly) })
+  const leftOut: { name: string; reason: string }[] = []
+  if (process.env.MUSTER_NIGHTLY) {
+    const reason = missingForNamespaces('nft', 'unshare', 'setsid')
+    if (reason) leftOut.push({ name: onHosts, reason })
+    else all.push([onHosts, threeHosts])
+  }
   const failures: { name: string; lines: string[] }[] = []
   for (const [name, scenario] of all)
     await scenario(folder).catch((error: Error) =>
       failures.push({ name, lines: (missing ?? error.message).split('\n') }),
     )
   rmSync(folder, { recursive: true })
-  return { suite, matched: all.length - failures.length, played: all.length, looks: all.length, failures, leftOut: [] }
+  return { suite, matched: all.length - failures.length, played: all.length, looks: all.length, failures, leftOut }
 }
 
 /** Asserts that the exit code and JSON equal those of a single process, apart from time and memory. */
-async function sameResult(ranks: number, command: string): Promise<RunResult> {
+async function sameResult(on: number | LaunchOptions, command: string): Promise<RunResult> {
   const args = [...command.split(' '), '--json']
-  const [alone, spread] = await Promise.all([muster(args), muster(args, { ranks })])
+  const [alone, spread] = await Promise.all([muster(args), muster(args, typeof on === 'number' ? { ranks: on } : on)])
   const comparable = ({ code, stdout, stderr }: RunResult) => {
     assert.ok(stdout, stderr)
     return [code, JSON.parse(stdout, (name, value) => (name === 'cpuSeconds' || name === 'bytes' ? 0 : value))]
