@@ -20,6 +20,7 @@ import { median } from './figures.ts'
 import { benchLogs } from './logs.ts'
 import { benchMpi } from './mpi.ts'
 import { benchPolicy } from './policy.ts'
+import { benchReductions } from './reductions.ts'
 import { benchReplay } from './replay.ts'
 import { benchSatellites } from './satellites/satellites.ts'
 import { benchSimulatedSatellites } from './satellites-simulated.ts'
@@ -41,6 +42,7 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   pacemaker: () => benchBesidePacemaker(line),
   policy: () => benchPolicy(line),
   'check-cib': () => benchCheckCib(line),
+  reductions: async () => benchReductions(text => void process.stdout.write(`${text}\n`)),
   replay: () => benchReplay(line),
   'satellites-simulated': () => benchSimulatedSatellites(line),
   satellites: () => benchSatellites(line),
