@@ -16,9 +16,10 @@ import { unmetOf } from '../../search/explore-models.ts'
 import { linkMachines, modelsOf, packageRoot } from '../../specs/load.ts'
 import { playScenarios } from './play-scenarios.ts'
 
-/** The examples of the language reference are tested, so that they stay correct. */
+/** The examples of the language reference and the guide to model checking are tested, so that they stay correct. */
 const page = readFileSync(path.join(packageRoot(), 'src/docs/reference/language.md'), 'utf8')
-const examples = [...page.matchAll(/```mu\n([\s\S]*?)```/g)].map((found, i) => ({
+const guide = readFileSync(path.join(packageRoot(), 'src/docs/write/model-checking.md'), 'utf8')
+const examples = [...(page + guide).matchAll(/```mu\n([\s\S]*?)```/g)].map((found, i) => ({
   number: i + 1,
   text: found[1] ?? '',
 }))
