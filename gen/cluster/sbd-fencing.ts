@@ -18,7 +18,7 @@ import { type Rec, type SortedMap, type SortedSet, setOf } from '../../src/core/
 
 /**
  * A member's attributes. An empty `known` is not announced, and a node of release 0.2.0 announces none.
- * (spec/cluster/sbd-fencing.mu:15)
+ * (spec/cluster/sbd-fencing.mu:19)
  */
 export type SbdAnnouncement = Rec & { readonly runs: boolean; readonly known: SortedSet<NodeId> | null }
 
@@ -33,8 +33,16 @@ export const SbdAnnouncementShape: RecordShape = {
 }
 
 /**
+ * Whether a node announces its sbd. One that exits and leaves resources active, as in maintenance mode, withdraws the announcement: it
+ * could not report it if the operator stopped sbd next. (spec/cluster/sbd-fencing.mu:12)
+ */
+export function announcesSbd(runs: boolean, leavesResources: boolean): boolean {
+  return runs && !leavesResources
+}
+
+/**
  * The nodes that ran sbd when they were last seen. `announced` has an entry for each member.
- * (spec/cluster/sbd-fencing.mu:11)
+ * (spec/cluster/sbd-fencing.mu:15)
  */
 export function sbdNodesAfter(known: SortedSet<NodeId>, announced: SortedMap<NodeId, boolean>): SortedSet<NodeId> {
   return union(
@@ -45,7 +53,7 @@ export function sbdNodesAfter(known: SortedSet<NodeId>, announced: SortedMap<Nod
 
 /**
  * The nodes of `known` that are members, or that every member has last seen with sbd.
- * (spec/cluster/sbd-fencing.mu:18)
+ * (spec/cluster/sbd-fencing.mu:22)
  */
 export function agreedSbdNodes(
   known: SortedSet<NodeId>,
@@ -56,7 +64,7 @@ export function agreedSbdNodes(
 
 /**
  * A member that runs sbd knows at least itself. So if it has no list, it is of the older release, and must not prevent fencing.
- * (spec/cluster/sbd-fencing.mu:22)
+ * (spec/cluster/sbd-fencing.mu:26)
  */
 export function vouchesFor(member: SbdAnnouncement, node: NodeId): boolean {
   const known = member.known
@@ -66,7 +74,7 @@ export function vouchesFor(member: SbdAnnouncement, node: NodeId): boolean {
 
 /**
  * Whether a call of an sbd device can prove what it reports. Queries and unfencing claim no reset.
- * (spec/cluster/sbd-fencing.mu:26)
+ * (spec/cluster/sbd-fencing.mu:30)
  */
 export function mayCallSbd(action: string, target: NodeId, sbdNodes: SortedSet<NodeId>): boolean {
   return among<string>(action, 'list', 'status', 'on') || has(sbdNodes, target)

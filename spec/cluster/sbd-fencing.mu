@@ -7,6 +7,10 @@
 /// `cluster/models/sbd` checks that. It assumes that `msgwait` is long enough, that a majority of the nodes hears of it whenever an
 /// operator ends sbd cleanly, and that no state folder is replaced by an older one. An sbd that hangs or dies lets the watchdog expire.
 
+/// Whether a node announces its sbd. One that exits and leaves resources active, as in maintenance mode, withdraws the announcement: it
+/// could not report it if the operator stopped sbd next.
+fn announcesSbd(runs: bool, leavesResources: bool): bool = runs and not leavesResources
+
 /// The nodes that ran sbd when they were last seen. `announced` has an entry for each member.
 fn sbdNodesAfter(known: set<Node>, announced: map<Node, bool>): set<Node> =
   known - keys(announced) + { n for n, runs in announced where runs }

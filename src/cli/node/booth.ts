@@ -54,7 +54,11 @@ export async function run(options: NodeOptions): Promise<number> {
   const log = logger(self, own.ip, options.json === true)
   protectFromLoad({}, log)
   if (role === 'site' && command === undefined)
-    log('cib', 'crm_ticket is not in PATH, and neither --ticket-command nor --site-state is given: tickets are written to no CIB', 'warning')
+    log(
+      'cib',
+      'crm_ticket is not in PATH, and neither --ticket-command nor --site-state is given: tickets are written to no CIB',
+      'warning',
+    )
   const folder = options.state ?? path.join('.muster', `booth-${own.ip}`)
   try {
     const key = conf.authfile === undefined ? undefined : keyIn(conf.authfile)

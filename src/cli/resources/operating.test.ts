@@ -175,6 +175,7 @@ test("a rollback leaves the ban of DRBD's handler as it is, and a replacement wa
   )
   expect((await typed('cib rollback 0')).stderr).toContain("DRBD's bans are not rolled back")
   expect(await exported()).toContain(id)
+  expect((await typed('resource')).stdout).toContain(`its handler has added ${id}`)
   for (const option of ['--dry-run', '--wait'])
     expect((await typed(`cib replace ${saved(first)} --force ${option}`)).stderr).toContain(`this removes ${id}`)
   await typed('cib rollback 1')

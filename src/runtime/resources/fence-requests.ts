@@ -24,7 +24,9 @@ function answerTo(name: string, outcome: FenceOutcome | undefined): Json {
     case 'AllFailed':
       return { error: `fencing of ${name} failed on every member; their logs have the reason` }
     case 'Interrupted':
-      return { error: `the membership changed during the fencing of ${name}; ${uncertain}` }
+      return {
+        error: `${name} is in a new ring before its fence device has answered, so the fencing is not confirmed and may be missing from the history. Its uptime shows whether it was reset`,
+      }
     case undefined:
       return { error: `fencing of ${name} has not ended after ${timeoutMs / 1000} s; ${uncertain}` }
   }

@@ -1,7 +1,7 @@
 import path from 'node:path'
-import type { AttributesAre } from '../../../gen/cluster/messages.ts'
-import { agreedSbdNodes, type SbdAnnouncement, sbdNodesAfter } from '../../../gen/cluster/sbd-fencing.ts'
-import type { NodeId } from '../../core/machine.ts'
+import type { AttributesAre, Departing } from '../../../gen/cluster/messages.ts'
+import { agreedSbdNodes, announcesSbd, type SbdAnnouncement, sbdNodesAfter } from '../../../gen/cluster/sbd-fencing.ts'
+import type { Named, NodeId } from '../../core/machine.ts'
 import { mapOf, rec, type SortedSet, setOf } from '../../core/value.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
@@ -20,7 +20,8 @@ interface Attributes {
   readonly setOwn: (name: string, value: string | null) => void
 }
 
-const [runsAttribute, knownAttribute] = ['#sbd', '#sbd-nodes']
+export const runsAttribute = '#sbd'
+const knownAttribute = '#sbd-nodes'
 const pollMs = 2000
 
 /** Announces this node's sbd, and stores the announcements of all nodes, for `spec/cluster/sbd-fencing.mu`. */
@@ -30,10 +31,11 @@ export function sbdNodes(folder: string, { system, log }: ResourceContext, { mem
   let known = load()
   let stored = known.items.join()
   let announcements: (readonly [NodeId, SbdAnnouncement])[] = []
+  let leavesResources = false
 
   function announce(): void {
     setOwn(knownAttribute, known.items.join() || null)
-    setOwn(runsAttribute, sbdRuns?.() ? 'running' : null)
+    setOwn(runsAttribute, announcesSbd(sbdRuns?.() === true, leavesResources) ? 'running' : null)
   }
 
   /** Without the list, no node is fenced by sbd until it has been seen again. */
@@ -66,9 +68,16 @@ export function sbdNodes(folder: string, { system, log }: ResourceContext, { mem
     }
   }
 
+  const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
+    AttributesAre: signal => note(signal as AttributesAre),
+    Regular: announce,
+    Departing: signal => {
+      leavesResources = !(signal as Departing).vacant
+      announce()
+    },
+  }
   return {
-    handlerFor: kind =>
-      kind === 'AttributesAre' ? signal => note(signal as AttributesAre) : kind === 'Regular' ? announce : undefined,
+    handlerFor: kind => signalHandlers[kind],
     agreed: () => agreedSbdNodes(known, mapOf(announcements)),
     close: sbdRuns ? every(clock, pollMs, announce) : () => undefined,
   }

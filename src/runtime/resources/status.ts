@@ -33,6 +33,7 @@ import { conflictText } from './revisions.ts'
 import { lockNotes } from './shutdown-locks.ts'
 import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { fullDiskNotes } from './storage.ts'
+import { storageNotes } from './storage-notes.ts'
 import { unsupportedNotes } from './unsupported.ts'
 import { upgradeNotes, versionNotes } from './versions.ts'
 import { watchdogNotes } from './watchdog/notes.ts'
@@ -136,6 +137,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
       ...lockNotes(controller),
+      ...storageNotes(controller),
       ...watchdogNotes(node, state),
       ...satelliteNotes(node, state, replica.cluster),
       ...(phase === 'Waiting' && (versions.length > 0 || nodes.every(one => one.peer === null))

@@ -1,3 +1,5 @@
+import type { Departing } from '../../../gen/cluster/messages.ts'
+import type { Named } from '../../core/machine.ts'
 import { isQuorate, isSettled, membersAt } from './daemon-state.ts'
 import type { Steps } from './resource-agent.ts'
 import { connected, faultOn, isRunning, type Machine, type Sbd, type Site, setPower, type World } from './world.ts'
@@ -23,6 +25,9 @@ export function runSbd(world: World): void {
   const { now } = world.clock
   /** A daemon that starts clears its slot. */
   const started = (): Sbd => ({ runs: true, message: undefined, readAt: now(), fedAt: now(), announcedAt: undefined })
+
+  /** The machines whose daemon has left a majority in maintenance mode. The operator may stop their sbd next. */
+  const handedOver = new Set<Machine>()
 
   function boot(machine: Machine): void {
     const sbd = started()
@@ -51,13 +56,17 @@ export function runSbd(world: World): void {
   function followOperator(machine: Machine, sbd: Sbd): void {
     const isStopped = faultOn(world, machine, 'sbd-stopped') !== undefined
     if (!isStopped && !sbd.runs) Object.assign(sbd, started())
-    sbd.announcedAt = isStopped && reachesMajority(world, machine) ? (sbd.announcedAt ?? now()) : undefined
+    const isHeard = reachesMajority(world, machine) || handedOver.has(machine)
+    sbd.announcedAt = isStopped && isHeard ? (sbd.announcedAt ?? now()) : undefined
     if (!sbd.runs || now() - (sbd.announcedAt ?? now()) < announcementTime) return
     sbd.runs = false
     world.log(machine.name, '[sbd has ended]')
   }
 
   world.observers.push({
+    started: ({ machine }) => void handedOver.delete(machine),
+    handlerFor: ({ machine }, kind) =>
+      onLeavingResources(kind, () => void (reachesMajority(world, machine) && handedOver.add(machine))),
     power: machine => void (machine.on && machine.site?.hasSbd && boot(machine)),
     // The spec also assumes that no list of announcements is replaced by an older one.
     stateLost: machine => {
@@ -66,6 +75,10 @@ export function runSbd(world: World): void {
         if (sbd) Object.assign(sbd, sbd.runs ? { announcedAt: undefined } : started())
     },
   })
+}
+
+function onLeavingResources(kind: string, act: () => void): ((signal: Named) => void) | undefined {
+  return kind === 'Departing' ? signal => void ((signal as Departing).vacant || act()) : undefined
 }
 
 function reachesMajority(world: World, machine: Machine): boolean {
@@ -94,6 +107,9 @@ export function watchAnnouncements(world: World): (site: Site) => boolean {
     world.clock.at(now() + round, () => sample(site, since))
   }
   for (const site of world.sites) if (site.hasSbd) sample(site, 0)
-  world.observers.push({ stateLost: ({ site }) => void informed.delete(site) })
+  world.observers.push({
+    stateLost: ({ site }) => void informed.delete(site),
+    handlerFor: ({ machine }, kind) => onLeavingResources(kind, () => void informed.delete(machine.site)),
+  })
   return site => !site.hasSbd || informed.has(site)
 }

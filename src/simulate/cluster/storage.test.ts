@@ -38,6 +38,17 @@ test('a node that was away while sbd was stopped elsewhere does not fence by sbd
   expect(log).toContain('a3: sbd could not fence a2')
 })
 
+test('a node that has left its resources running in maintenance mode is not fenced by sbd', async () => {
+  const { violated, log } = await play(
+    /^a1 a2 a3 with worker-clone, fenced by sbd$/,
+    { at: 15_000, kind: 'maintenance', action: 'cluster', on: ['a1'], ms: 20_000 },
+    { at: 20_000, kind: 'sigterm', unit: 'node', on: ['a2'], ms: 50_000 },
+    { at: 22_000, kind: 'sbd-stopped', on: ['a2'], ms: 50_000 },
+  )
+  expect(violated).toBeUndefined()
+  expect(log).toContain('sbd could not fence a2')
+})
+
 const cut = { at: 20_000, kind: 'replication-cut', on: ['a1'], ms: 60_000 }
 const primaryFails = { at: 30_000, kind: 'power-off', on: ['a1'], subject: 'db', aim: 'holder', ms: 40_000 }
 

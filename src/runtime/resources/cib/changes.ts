@@ -40,7 +40,7 @@ export function patchSummary(patch: Element): string {
 }
 
 /** The constraints with which DRBD's fence-peer handler keeps an outdated copy from being promoted. */
-function drbdBansIn(root: Element): readonly Element[] {
+export function drbdBansIn(root: Element): readonly Element[] {
   const locations = childrenOf(within(root, 'configuration', 'constraints'), 'rsc_location')
   return locations.filter(({ attributes }) => attributes.id?.startsWith('drbd-fence-by-handler'))
 }
