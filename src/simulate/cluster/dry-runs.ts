@@ -4,7 +4,7 @@ import type { Request } from '../../runtime/protocol/request.ts'
 import type { Json } from '../../trace/values.ts'
 import { isDoubted } from './conditions.ts'
 import type { Contact } from './contact.ts'
-import { attributesWritten, isOnlineAt, isSettled } from './daemon-state.ts'
+import { attributesWritten, clusterAt, isOnlineAt, isSettled } from './daemon-state.ts'
 import { isHarmless } from './schedule.ts'
 import { epoch, request } from './system.ts'
 import { type Machine, report, type Site, violate, type World } from './world.ts'
@@ -60,6 +60,8 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
   let [events, unanswered, compared] = [0, 0, 0]
   let answeredAt = 0
   let comparing = false
+  /** The machines whose state folder has been lost or replaced. */
+  const forgetful = new Set<Machine>()
 
   function isQuiet(): boolean {
     const isCalm = (one: Machine): boolean =>
@@ -71,6 +73,7 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
       contact.isRestored(site) &&
       [...world.faults].every(isHarmless) &&
       all.every(isCalm) &&
+      ![...forgetful].some(runsOrphan) &&
       site.remotes.every(one => isOnlineAt(site.machines[0] as Machine, one)) &&
       site.machines.every(one => isSettled(one) && attributesWritten(one))
     )
@@ -118,6 +121,7 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
   }
 
   world.observers.push({
+    stateLost: machine => void forgetful.add(machine),
     report: (_, signal) => {
       const { kind, condition } = signal as { readonly kind: string; readonly condition?: unknown }
       if (kind !== 'Interfered' && kind !== 'ContactLost' && condition !== null) return
@@ -126,6 +130,12 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
     },
   })
   return { send, sample, compared: () => compared }
+}
+
+/** A node that has lost its state folder cannot know of a resource that has since been deleted. */
+function runsOrphan(machine: Machine): boolean {
+  const configured = new Set(clusterAt(machine)?.cib.resources.items.map(one => one.name))
+  return [...machine.resources.keys()].some(instance => !configured.has(instance.split(':')[0] as string))
 }
 
 /** A cleanup covers the whole group or clone. The variants of `crm_resource`, which set `refresh`, have no dry run. */
