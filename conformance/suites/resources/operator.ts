@@ -117,7 +117,7 @@ export function commandScenarios(
         await nodes.node('beta').kill()
         rmSync(stateFile(folder, 'db', 'beta'))
         check('the restart', await command.ended, { code: 4, prints: [/slow may stay stopped.*resource enable slow/] })
-        await expect('fencing fails', now => now.notes.some(one => one.includes('--confirm-fenced beta')))
+        await expect('fencing fails', now => now.notes.some(one => one.includes('muster fence confirm beta')))
         await type('resources --confirm-fenced beta --dry-run', { prints: [/alpha is lost: .*web stay down/] })
         await type('resources --confirm-fenced beta --wait')
         await type('resources', {
