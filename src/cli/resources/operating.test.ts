@@ -176,10 +176,18 @@ test("a rollback leaves the ban of DRBD's handler as it is, and a replacement wa
   expect((await typed('cib rollback 0')).stderr).toContain("DRBD's bans are not rolled back")
   expect(await exported()).toContain(id)
   expect((await typed('resource')).stdout).toContain(`its handler has added ${id}`)
-  for (const option of ['--dry-run', '--wait'])
-    expect((await typed(`cib replace ${saved(first)} --force ${option}`)).stderr).toContain(`this removes ${id}`)
+  for (const command of ['cib replace --force --dry-run', 'resources --dry-run --replace', 'cib replace --force'])
+    expect((await typed(`${command} ${saved(first)}`)).stderr).toContain(`this removes ${id}`)
   await typed('cib rollback 1')
   expect(await exported()).not.toContain(id)
+})
+
+test.each(['fence_sbd', 'external/sbd'])('the status names a member that %s cannot fence', async type => {
+  const stopped = '<meta_attributes id="m"><nvpair id="r" name="target-role" value="Stopped"/></meta_attributes>'
+  const device = `<primitive id="sbd" class="stonith" type="${type}">${stopped}</primitive>`
+  expect((await typed('resource')).stdout).not.toContain('runs no sbd')
+  await typed(`cib patch ${patchOf(creating(device))} --force --wait`)
+  expect((await typed('resource')).stdout).toContain('alpha runs no sbd with a watchdog')
 })
 
 test('attributes and maintenance show in the status, without secrets', async () => {
