@@ -4,10 +4,10 @@ import { type Fact, isMarker } from './facts/fact.ts'
 import { configurationFacts, statusFacts } from './facts/present.ts'
 import { timelineOf } from './facts/timeline.ts'
 import { withWriters } from './facts/writers.ts'
-import { sentence } from './incidents/account.ts'
 import { type Answer, answerOf } from './incidents/answer.ts'
 import { eventsIn, type LoggedEvent } from './incidents/events.ts'
 import { incidentsIn } from './incidents/incidents.ts'
+import { sentence } from './incidents/sentences.ts'
 import { lastState } from './incidents/summary.ts'
 import { check } from './state/claims.ts'
 import { State } from './state/state.ts'
@@ -57,9 +57,7 @@ export function diagnose(tellers: readonly Teller[], { statuses = [], configurat
   const causes = incidents
     .flatMap(({ path, parts }) => [...path, ...parts])
     .filter(({ period }) => ofMembership.test(period.aspect))
-    .flatMap(({ event, meaning, reasons }) =>
-      check(state, [...reasons, { ...event, text: sentence(event.text) }, ...meaning]),
-    )
+    .flatMap(({ event, meaning, reasons }) => check(state, [...reasons, sentence(event), ...meaning]))
   return {
     tellers: ringTellers(tellers).map(({ node, maybe, known, logs: [log] }) => {
       const host = log?.host ?? (known ? ids.get(node) : undefined)

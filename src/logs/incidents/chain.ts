@@ -3,8 +3,8 @@ import { describe } from '../facts/describe.ts'
 import { type Fact, second } from '../facts/fact.ts'
 import { groupedBy } from '../grouped.ts'
 import type { Statement } from '../told.ts'
-import { timed } from './account.ts'
 import type { Incident } from './incidents.ts'
+import { timed } from './sentences.ts'
 
 /** One event of an incident. */
 export interface Link extends Statement {
@@ -19,46 +19,33 @@ const roles: readonly (readonly [Link['role'], RegExp])[] = [
   ['fencing', /^(?:fence(?!-agent)|device-failed|no-device|self-reset|watchdog-expired)/],
   ['recovery', /^(?:operation-done|running|node-joined|quorum-gained|started|daemon-started|ticket-granted)$/],
 ]
+const ofEffects = /^(?:plan|ban|blocked|quorum|reset|reboot|lock|watchdog)$/
 const mostOfRole = 8
 
 /** Lists the events of an incident in time order, each once, and then the length of the outage. */
 export function chainOf({ path, parts }: Incident, context: readonly Fact[]): Link[] {
-  const [head] = path
+  const [{ event, end }] = path
   const own = path.map(({ period, evidence, event, end }) => {
     // Several daemons report one failure, and the event cites the most informative line.
     const facts = period.aspect === 'operation' ? event.from : period.facts
     return [...facts, ...evidence, end].filter(one => one !== undefined)
   })
-  const effects = parts.flatMap(({ period }) =>
-    /^(?:plan|ban|blocked|quorum|reset|reboot|lock|watchdog)$/.test(period.aspect) ? period.facts : [],
-  )
+  const effects = parts.flatMap(({ period }) => (ofEffects.test(period.aspect) ? period.facts : []))
   const guessedFrom = path.findIndex(({ stated }) => !stated) + 1
-  const certain = new Set([...own.slice(0, guessedFrom).flat(), ...effects])
+  const certain = new Set([...own.slice(0, guessedFrom).flat(), ...effects, ...context])
   const facts = [...new Set([...own.flat(), ...effects, ...context])].sort((a, b) => a.order - b.order)
-  const links = [...groupedBy(facts, describe)].flatMap(([text, [fact]]): Link[] => {
-    if (!fact) return []
-    const role = context.includes(fact)
-      ? 'context'
-      : (roles.find(([, kinds]) => kinds.test(fact.kind))?.[0] ?? 'trigger')
-    return [{ role, text, told: [fact.told], ...(role !== 'context' && !certain.has(fact) && { inferred: true }) }]
-  })
-  const byRole = groupedBy(links, ({ role }) => role)
-  const shown = links.filter(
-    link =>
-      !byRole
-        .get(link.role)
-        ?.slice(mostOfRole - 2, -2)
-        .includes(link),
+  const roleOf = (fact: Fact) =>
+    context.includes(fact) ? 'context' : (roles.find(([, kinds]) => kinds.test(fact.kind))?.[0] ?? 'trigger')
+  const links = [...groupedBy(facts, describe)].flatMap(([text, [fact]]): Link[] =>
+    fact ? [{ role: roleOf(fact), text, told: [fact.told], ...(!certain.has(fact) && { inferred: true }) }] : [],
   )
+  const omitted = [...groupedBy(links, ({ role }) => role).values()].flatMap(same => same.slice(mostOfRole - 2, -2))
+  const shown = links.filter(link => !omitted.includes(link))
   const first = path.map(({ onset }) => onset).reduce((a, b) => (b.order < a.order ? b : a))
   // A live migration stops nothing.
-  if (
-    head.end?.kind !== 'operation-done' ||
-    head.end.at < first.at - second ||
-    /^migrate$/i.test(head.event.from[0]?.action ?? '')
-  )
-    return shown
-  const span = duration(Math.max(1, Math.round((head.end.at - first.at) / second)) * second)
-  const text = `about ${span} from the event${timed('at', first.told)} until ${head.end.resource} ran again; the fault may be older`
-  return [...shown, { role: 'outage', text, told: [first.told, head.end.told], inferred: true }]
+  const isMigration = /^migrate$/i.test(event.from[0]?.action ?? '')
+  if (end?.kind !== 'operation-done' || end.at < first.at - second || isMigration) return shown
+  const span = duration(Math.max(1, Math.round((end.at - first.at) / second)) * second)
+  const text = `about ${span} from the event${timed('at', first)} until ${end.resource} ran again; the fault may be older`
+  return [...shown, { role: 'outage', text, told: [first.told, end.told], inferred: true }]
 }

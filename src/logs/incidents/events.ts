@@ -3,7 +3,7 @@ import { nodeOf } from '../../formats/corosync-messages.ts'
 import { describe } from '../facts/describe.ts'
 import { type Fact, isMarker, second } from '../facts/fact.ts'
 import type { Told } from '../told.ts'
-import { timed } from './account.ts'
+import { timed } from './sentences.ts'
 
 /** One line of the timeline, for a fact that one or several nodes logged. */
 export interface LoggedEvent {
@@ -38,16 +38,12 @@ export function eventsIn(facts: readonly Fact[], names: ReadonlyMap<NodeId, stri
     const { kind, program, host, told, at, ring, repeats } = fact
     const lastRing = rings.get(host)
     const isOfRing = lastRing !== undefined && at - lastRing.at < 2 * second
-    if (
-      isMarker(fact) ||
-      routine.test(kind) ||
-      program === 'status' ||
-      (isOfRing && /^node-(?:lost|joined)$/.test(kind))
-    )
-      continue
+    if (isMarker(fact) || routine.test(kind) || program === 'status') continue
+    if (isOfRing && /^node-(?:lost|joined)$/.test(kind)) continue
     if (isOfRing && program === 'corosync' && kind.startsWith('quorum-'))
       lastRing.event.quorate = kind === 'quorum-gained'
-    const text = describe(fact) + (repeats ? `, at least ${repeats.times} times${timed('until', repeats.last)}` : '')
+    const text =
+      describe(fact) + (repeats ? `, at least ${repeats.times} times${timed('until', { told: repeats.last })}` : '')
     const key = ring?.id ?? text
     const known = recent.get(key)
     const event = known && at - known.at <= 10 * second ? known.event : eventOf(fact, text)

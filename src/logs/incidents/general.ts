@@ -1,68 +1,62 @@
-import { describe } from '../facts/describe.ts'
-import { type Fact, lastTime, minute } from '../facts/fact.ts'
-import { type Aspect, aspects } from '../state/aspects.ts'
-import type { Passage } from '../state/claims.ts'
-import { mainFact, type Period } from '../state/periods.ts'
+import { lastTime } from '../facts/fact.ts'
+import { aspects } from '../state/aspects.ts'
+import { type Claim, supported } from '../state/claims.ts'
+import type { Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
-import { type Account, claim, overSince, timed } from './account.ts'
-import { catalogue } from './catalogue.ts'
+import type { Account, Narrator } from './account.ts'
+import * as catalogue from './catalogue.ts'
 import { commandsFor } from './commands.ts'
+import { claim, lasting, overSince, say, timed, unended } from './sentences.ts'
 
-/** Explains a period by its entry in the catalogue. */
-export function generalAccount(period: Period, state: State): Account {
-  const { severity = 'fault', causes = [], meaning, reason, usually, advice, remedy } = catalogue[period.aspect]
-  const main = mainFact(period)
-  const cause = causeAmong(causes, period.node, period.first, state)
+/** Explains a period by the catalogue and by the narrator of its aspect, and keeps the claims that the state supports. */
+export function accountOf(period: Period, state: State, narrator: Narrator | undefined): Account {
+  const general = generalAccount(period, state)
+  const draft = { ...general, ...narrator?.(period, state, general) }
+  const kept = (part: 'meaning' | 'reasons' | 'outcome' | 'advice') =>
+    supported(state, draft[part], ...draft.event.from.slice(0, 1))
   return {
-    event: claim(describe(main), main),
-    onset: period.first,
-    severity,
-    meaning: [meaning !== undefined && claim(meaning, main)],
-    cause: cause && isOfEarlierBoot(cause, period.first, state) ? undefined : cause,
+    ...draft,
+    meaning: kept('meaning'),
+    reasons: kept('reasons'),
+    outcome: kept('outcome'),
+    advice: kept('advice'),
+  }
+}
+
+function generalAccount(period: Period, state: State): Account {
+  const { aspect, node, first, main, end } = period
+  const cause = state.causeAmong(catalogue.causes[aspect] ?? [], node, first.at)
+  // Trouble of an earlier boot does not explain the period.
+  const boots = cause && first.host === node ? state.all('boot', { node }, lastTime(cause.last), first.at) : []
+  const isStale = cause && boots.some(({ order }) => order > cause.last.order && order < first.order)
+  const [advice, remedy] = [catalogue.advice[aspect], catalogue.remedies[aspect]].map(one =>
+    typeof one === 'function' ? one(main, commandsFor(main, state)) : one,
+  )
+  const usual = catalogue.usualCauses[aspect]
+  return {
+    period,
+    event: say`${main}`,
+    onset: first,
+    severity: catalogue.severityOf(aspect),
+    meaning: supported(state, catalogue.meanings[aspect], main),
+    cause: isStale ? undefined : cause,
     stated: false,
-    reasons: [reason !== undefined && claim(reason, main)],
-    usually: usually && `Usually ${usually}.`,
-    end: period.end,
-    outcome: outcomeOf(period),
-    advice: [
-      advice && claim(advice(main, commandsFor(main, state)), main),
-      remedy && { ...claim(remedy(main, commandsFor(main, state)), main), lasting: period },
-    ],
+    reasons: supported(state, catalogue.reasons[aspect], main),
+    usually: usual && `Usually ${usual}.`,
+    end,
+    outcome: [outcomeOf(period)],
+    advice: supported(state, [advice, remedy && lasting(period, remedy)], main),
     covers: [],
     evidence: [],
   }
 }
 
-/** Finds the latest period of a node that was current at an event, of the first aspect that has one. */
-export function causeAmong(
-  causes: readonly Aspect[],
-  node: string,
-  event: Fact,
-  state: State,
-  span = 2 * minute,
-): Period | undefined {
-  for (const aspect of causes) {
-    const found = state.current(aspect, event.at, span).findLast(one => one.node === node)
-    if (found) return found
-  }
-  return undefined
-}
-
-/** Whether the host of an event has booted since a period last showed. Trouble of an earlier boot does not explain the event. */
-function isOfEarlierBoot({ node, first, facts }: Period, event: Fact, state: State): boolean {
-  const last = facts.at(-1) ?? first
-  const boots = state.find({ kinds: ['boot'], node, from: lastTime(last), until: event.at })
-  return event.host === node && boots.some(({ order }) => order > last.order && order < event.order)
-}
-
-export function outcomeOf(period: Period): Passage {
-  const { aspect, first, facts, end } = period
-  if (end) return [claim(`${overSince(end, first)} ${describe(end)}.`, end)]
-  const last = facts.at(-1) ?? first
-  if (aspect === 'stall') return [claim(`${overSince(last, first)} a pause is logged when it has ended.`, last)]
-  const when = timed('at', last.repeats?.last ?? last.told)
+export function outcomeOf(period: Period): Claim {
+  const { aspect, first, last, end } = period
+  if (end) return say`${overSince(end, first)} ${end}.`
+  if (aspect === 'stall') return claim(`${overSince(last, first)} a pause is logged when it has ended.`, last)
+  if (aspects[aspect].good) return unended(period, catalogue.cures[aspect] ?? 'an end to it')
+  const when = timed('at', { told: last.repeats?.last ?? last.told })
   const lastLogged = when ? `It was last logged${when}` : 'No time of day is logged for it'
-  if (!aspects[aspect].good) return [claim(`${lastLogged}. Muster knows no message that marks its end.`, last)]
-  const text = `No recognised line shows ${catalogue[aspect].cure ?? 'an end to it'}.`
-  return [{ text, from: [last], lasting: period, open: true }]
+  return claim(`${lastLogged}. Muster knows no message that marks its end.`, last)
 }

@@ -1,31 +1,30 @@
+import { peerIsGone } from '../../formats/meanings/reasons.ts'
 import { nodeList } from '../facts/describe.ts'
 import { type Fact, type FactKind, isMarker, minute, second, upAgain } from '../facts/fact.ts'
 import { pacemaker } from '../facts/wordings/pacemaker.ts'
 import { type Claim, skew, supports } from '../state/claims.ts'
 import { factOf, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
-import { type Account, claim, type Narrator, timed } from './account.ts'
-import { orderIn, peerIsGone, reasonIn } from './fencing.ts'
-import { causeAmong } from './general.ts'
+import type { Draft, Narrator } from './account.ts'
+import { orderIn, reasonIn } from './fencing.ts'
 import { recoveryOf } from './recovery.ts'
+import { claim, timed, unless } from './sentences.ts'
 import { linkEvidence, type Symptoms, symptomsOf } from './symptoms.ts'
 
 /** What the logs of a lost node, or the events before its loss, show. Losses with an equal `fate` are reported together. */
-type Fate = Partial<Account> & { readonly fate: string }
+type Fate = Draft & { readonly fate: string }
 
 const signs: readonly FactKind[] = ['contact-lost', 'token-late', 'link-down']
 
 /** Explains why a host lost other nodes: from their own logs if possible, and otherwise from its symptoms. */
 export const membershipAccount: Narrator = (period, state) => {
   const { node: host, first } = period
-  const near = (span: number) => state.periods('membership').filter(one => Math.abs(one.first.at - first.at) <= span)
-  const fates = new Map(near(skew).flatMap(one => (one.node === host ? [[one, fateOf(one.first, state)]] : [])))
+  const fates = new Map(state.near('membership', first.at, skew, host).map(one => [one, fateOf(one.first, state)]))
   // The nodes without a log are taken to be on the other side of a partition, if there is one.
   const split = [...fates.values()].find(one => one.fate === 'partitioned')
-  const fateFor = (one: Period): Fate =>
-    (split && fates.get(one)?.fate === 'unknown' ? split : fates.get(one)) ?? { fate: 'unknown' }
-  const { fate, ...found } = fateFor(period)
-  const together = [...fates.keys()].filter(one => fateFor(one).fate === fate)
+  for (const [one, { fate }] of fates) if (split && fate === 'unknown') fates.set(one, split)
+  const { fate, ...found } = fates.get(period) ?? { fate: 'unknown' }
+  const together = [...fates.keys()].filter(one => fates.get(one)?.fate === fate)
   const losses = together.map(one => one.first)
   // Corosync's ids and the cluster manager's names may not have been connected.
   const numbered = losses.filter(({ node }) => /^node \d+$/.test(node))
@@ -33,112 +32,77 @@ export const membershipAccount: Narrator = (period, state) => {
   const lost = losses.filter(one => !(isDoubled && numbered.includes(one))).map(({ node }) => node)
   const symptoms = symptomsOf(host, losses, state)
   const isSameChange = ({ node, first: loss }: Period) =>
-    lost.includes(loss.node) ||
-    (lost.includes(node) && loss.node === host) ||
-    (fate === 'partitioned' && lost.includes(node))
-  const views = near(minute / 2).filter(isSameChange)
-  const links = state
-    .periods('link')
-    .filter(one => one.relapses === 0 && isSameChange(one) && Math.abs(one.first.at - first.at) < 2 * minute)
-  const tokens = [...together, ...views].flatMap(one =>
-    state.current('token', one.first.at, 2 * minute).filter(({ node }) => node === one.node),
-  )
-  const plans = state.find({ kinds: ['planned'], node: first.node, from: first.at, until: first.at + minute / 2 })
+    lost.includes(loss.node) || (lost.includes(node) && (loss.node === host || fate === 'partitioned'))
+  const views = [...together, ...state.near('membership', first.at, minute / 2).filter(isSameChange)]
+  const links = state.near('link', first.at, 2 * minute).filter(one => one.relapses === 0 && isSameChange(one))
+  const plans = state.all('planned', { node: first.node }, first.at, first.at + minute / 2)
   const recovery = recoveryOf(first, plans, state, first.node)
-  const seen = fate === 'unknown' ? fromSymptoms(first, lost, symptoms, state) : {}
-  const account = { ...seen, ...found, reasons: [...(seen.reasons ?? []), ...(found.reasons ?? [])] }
-  const isPlanned = account.cause?.aspect === 'shutdown' || account.severity === 'change'
+  const seen = fate === 'unknown' ? fromSymptoms(first, nodeList(lost), lost, symptoms, state) : {}
+  const own = (fate === 'silent' ? together.slice(0, 3) : [period]).flatMap(one => fates.get(one)?.reasons ?? [])
+  const isPlanned = found.cause?.aspect === 'shutdown' || seen.severity === 'change'
+  const text = isPlanned ? `${nodeList(lost)} left the cluster` : `${host} lost contact with ${nodeList(lost)}`
   return {
-    event: claim(
-      isPlanned ? `${nodeList(lost)} left the cluster` : `${host} lost contact with ${nodeList(lost)}`,
-      ...losses,
-    ),
+    event: claim(text, ...losses),
     onset: symptoms.first ?? first,
     meaning: [quorumAfter(first, state), fate === 'unknown' && !symptoms.first && mayBeOrderly(first, state)],
     ...recovery,
-    ...account,
-    ...(fate === 'silent' && { reasons: together.slice(0, 3).flatMap(one => fates.get(one)?.reasons ?? []) }),
-    covers: [...together, ...views, ...links, ...tokens],
-    evidence: [...symptoms.links, symptoms.token, ...(account.evidence ?? []), ...recovery.evidence],
+    ...seen,
+    ...found,
+    reasons: [...(seen.reasons ?? []), ...own],
+    covers: [...views, ...links, ...views.flatMap(one => state.current('token', one.first.at, 2 * minute, one.node))],
+    evidence: [...symptoms.links, symptoms.token, ...recovery.evidence],
   }
 }
 
 function fateOf(loss: Fact, state: State): Fate {
   const { node, host, at } = loss
-  const symptoms = symptomsOf(host, [loss], state)
-  const onset = symptoms.first ?? loss
-  const fencing = state.periods('fencing').findLast(one => one.node === node && precedes(one, onset, loss))
-  if (fencing)
-    return {
-      fate: node,
-      cause: fencing,
-      reasons: [claim(`The loss of ${node} follows from its fencing, and is not the cause of it.`, fencing.first)],
-    }
-  const own = causeAmong(
-    ['corosync', 'reset'],
-    node,
-    onset === loss ? loss : { ...onset, at: Math.min(at, onset.at + skew) },
-    state,
-    minute,
-  )
+  const { first: onset = loss, since } = symptomsOf(host, [loss], state)
+  const fencing = state.periods('fencing', node).findLast(one => precedes(one, onset, loss))
+  const follows = claim(`The loss of ${node} follows from its fencing, and is not the cause of it.`, fencing?.first)
+  if (fencing) return { fate: node, cause: fencing, reasons: [follows] }
+  const own = state.causeAmong(['corosync', 'reset'], node, Math.min(at, onset.at + skew), minute)
   if (own) return { fate: node, cause: own, stated: true }
-  const shutdown = causeAmong(['shutdown'], node, loss, state, 10 * minute)
+  const shutdown = state.causeAmong('shutdown', node, at, 10 * minute)
   if (shutdown && (!shutdown.end || shutdown.end.at >= onset.at)) return { fate: node, cause: shutdown, stated: true }
-  // A stalled node logs the pause only when it runs again.
-  const stall = state
-    .periods('stall')
-    .find(
-      one =>
-        [node, host].includes(one.node) && one.facts.some(fact => fact.at > symptoms.since && spans(fact, onset, loss)),
-    )
-  if (stall) return { fate: stall.node, cause: stall }
-  return ownFate(loss, onset, symptoms.since, state)
+  // A pause is logged at its end, and must overlap the time between the first symptom and the loss.
+  const overlaps = ({ at: end, span = '' }: Fact) =>
+    end > since && end >= onset.at - minute / 4 && end - Number.parseFloat(span) <= at
+  const stall = state.periods('stall').find(one => [node, host].includes(one.node) && one.facts.some(overlaps))
+  return stall ? { fate: stall.node, cause: stall } : ownFate(loss, onset, since, state)
 }
 
 /** Reads the lost node's own log from the previous change of the membership, at `since`, until its next start. */
 function ownFate(loss: Fact, onset: Fact, since: number, state: State): Fate {
   const { node, host, at } = loss
-  const lines = state
-    .find({ host: node, from: onset.at - 60 * minute })
-    .filter(({ kind }) => kind !== 'error' && kind !== 'node-id' && kind !== 'agent-type')
-  const restart = lines.find(one =>
-    one.kind === 'started'
-      ? one.at > Math.max(since, onset.at - 10 * second)
-      : /^(?:boot|zeros)$/.test(one.kind) && upAgain(one) > since,
-  )
+  const all = state.all('any', { host: node }, onset.at - 60 * minute)
+  const lines = all.filter(({ kind }) => kind !== 'error' && kind !== 'node-id' && kind !== 'agent-type')
+  const isBoot = (one: Fact) => /^(?:boot|zeros)$/.test(one.kind) && upAgain(one) > since
+  const isStart = (one: Fact) => one.kind === 'started' && one.at > Math.max(since, onset.at - 10 * second)
+  const restart = lines.find(one => isBoot(one) || isStart(one))
   const before = restart ? lines.slice(0, lines.indexOf(restart)) : lines
   const recent = before.filter(one => one.at > since && one.at > onset.at - minute / 4 && one.at < at + minute / 2)
   const mirror = recent.find(one => one.kind === 'node-lost' && one.node === host)
   // A stalled host has its symptoms only when it runs again, and so later than the other side.
-  const isShared = (one: Fact) =>
-    state.find({ kinds: signs, host, from: one.at - skew, until: one.at + skew }).length > 0
-  // A timestamp without a fraction may stand for the end of its second.
-  const sign = recent.find(
-    one => signs.includes(one.kind) && one.at + (one.at % second ? 0 : second) <= at && isShared(one),
+  const shared = recent.filter(
+    one => signs.includes(one.kind) && state.first(signs, { host }, one.at - skew, one.at + skew),
   )
+  // A timestamp without a fraction may stand for the end of its second.
+  const sign = shared.find(one => one.at + (one.at % second ? 0 : second) <= at)
   if (sign || mirror) return partition(loss, sign, mirror, state)
   const last = before.at(-1)
   const alive = before.find(one => one.at > at + skew && one.at < at + minute / 2)
-  if (alive && !restart) {
-    const text = `${node} was still logging${timed('at', alive.told)}: unless its clock differs or lines are missing, its host kept running, and the network or its corosync failed.`
-    return { fate: 'unknown', reasons: [claim(text, alive)] }
-  }
+  const running = `${node} was still logging${timed('at', alive)}: unless its clock differs or lines are missing, its host kept running, and the network or its corosync failed.`
+  if (alive && !restart) return { fate: 'unknown', reasons: [claim(running, alive)] }
   if (!last || last.at > onset.at + second || !(restart ?? isMarker(last))) return { fate: 'unknown' }
   const text = `The log of ${node} breaks off before that: unless lines are missing, it was reset, lost power, crashed or hung.`
   const advice = `Read the event log of the management controller or hypervisor of ${node}, and look for a crash dump.`
   return { fate: 'silent', reasons: [claim(text, last)], advice: [claim(advice, last)] }
 }
 
-/** Whether a pause, which is logged at its end, overlaps the time between the first symptom and the loss. */
-function spans({ at, span = '' }: Fact, onset: Fact, loss: Fact): boolean {
-  return at >= onset.at - minute / 4 && at - Number.parseFloat(span) <= loss.at
-}
-
 /** Whether a fencing was in progress before the first symptom of a loss, and so explains it. */
 function precedes(fencing: Period, onset: Fact, loss: Fact): boolean {
   const given = reasonIn(fencing)
-  const hasOwnReason =
-    orderIn(fencing) !== undefined || (given !== undefined && !peerIsGone.test(given.why ?? given.reason ?? ''))
+  const hasOwnReason = orderIn(fencing) || (given && !peerIsGone.test(given.why ?? given.reason ?? ''))
   // Another host's clock may differ, so its lines count only if the fencing has a reason other than a loss.
   const last = fencing.facts.findLast(one => one.order < onset.order && (hasOwnReason || one.host === loss.host))
   if (!last || !/^fence(?:d|-(?:wanted|requested|delayed|awaited|written|received))$/.test(last.kind)) return false
@@ -148,83 +112,59 @@ function precedes(fencing: Period, onset: Fact, loss: Fact): boolean {
 
 /** The lost node kept running. One that was stalled loses the others too, but has no symptom until it runs again. */
 function partition(loss: Fact, sign: Fact | undefined, mirror: Fact | undefined, state: State): Fate {
-  const both = nodeList([loss.host, loss.node])
-  const from = [sign, mirror].filter(one => one !== undefined)
+  const { node, host, at } = loss
   const reason = !sign
     ? 'Both sides kept running and lost each other: the network failed, or one side was stalled.'
     : mirror
       ? 'The nodes were partitioned: both sides kept running and lost each other, which points to the network.'
-      : `${loss.node} kept running and lost contact at the same time, which points to the network.`
-  const advice = `Check the switches and firewalls between ${both}${timed('around', (sign ?? loss).told)}. A further link on another network (\`ring1_addr\`) survives the failure of one.`
-  return {
-    fate: 'partitioned',
-    cause: causeAmong(['card'], loss.node, loss, state) ?? causeAmong(['card'], loss.host, loss, state),
-    reasons: [claim(reason, ...from)],
-    advice: [claim(advice, ...from)],
-  }
+      : `${node} kept running and lost contact at the same time, which points to the network.`
+  const advice = `Check the switches and firewalls between ${nodeList([host, node])}${timed('around', sign ?? loss)}. A further link on another network (\`ring1_addr\`) survives the failure of one.`
+  const cause = state.causeAmong('card', node, at) ?? state.causeAmong('card', host, at)
+  return { fate: 'partitioned', cause, reasons: [claim(reason, sign, mirror)], advice: [claim(advice, sign, mirror)] }
 }
 
 /** Explains a loss from the view of one remaining node. */
-function fromSymptoms(loss: Fact, lost: readonly string[], symptoms: Symptoms, state: State): Partial<Account> {
+function fromSymptoms(loss: Fact, who: string, lost: readonly string[], symptoms: Symptoms, state: State): Draft {
   const { host, node, at } = loss
-  const who = nodeList(lost)
-  const [ring] = state.find({ kinds: ['ring'], host, from: at - skew, until: at }).filter(one => one.ring?.left?.length)
-  const left: Claim | undefined | false = ring?.ring?.id !== undefined &&
-    ring.ring.synced &&
-    !ring.ring.failed &&
-    !symptoms.first && {
-      text: `No token timeout and no missed leave message is logged: unless lines are missing, corosync on ${who} was stopped in an orderly way.`,
-      from: [ring],
-      without: {
-        kinds: ['gap', 'unlinked'],
-        host,
-        from: Math.max(at - minute / 2, symptoms.since + second),
-        until: at - second,
-      },
-    }
-  if (supports(state, left)) return { severity: 'change', reasons: [left], advice: [] }
-  const [link] = symptoms.links
-  const names = new Set(state.find({ kinds: ['link-down', 'link-up'], host }).map(({ name }) => name))
-  const packets = causeAmong(['packets'], host, loss, state, minute)
-  const advice = `Read the log of ${who}${timed('around', (symptoms.first ?? loss).told)}: it shows whether the network or the host failed.`
+  const { first = loss, since, links } = symptoms
+  const change = state.all('ring', { host }, at - skew, at).find(({ ring }) => ring?.left?.length)
+  const { id, synced, failed } = change?.ring ?? {}
+  const text = `No token timeout and no missed leave message is logged: unless lines are missing, corosync on ${who} was stopped in an orderly way.`
+  const from = Math.max(at - minute / 2, since + second)
+  const left = unless([['gap', 'unlinked'], { host }, from, at - second], text, change)
+  if (id && synced && !failed && !symptoms.first && supports(state, left))
+    return { severity: 'change', reasons: [left] }
+  const names = new Set(state.all(['link-down', 'link-up'], { host }).map(({ name }) => name))
+  const packets = state.causeAmong('packets', host, at, minute)
+  const readLog = `Read the log of ${who}${timed('around', first)}: it shows whether the network or the host failed.`
+  const unread: Claim = { ...unless(['any', { host: node }, at - minute, at + minute], readLog, loss), open: true }
+  const addLink = `Only link ${links[0]?.name} is logged: a second one on another network (\`ring1_addr\`) survives the failure of one.`
   return {
     cause:
-      causeAmong(['card'], host, symptoms.first ?? loss, state, minute) ??
-      (packets && factOf(packets, 'receive-failed') ? packets : undefined),
+      state.causeAmong('card', host, first.at, minute) ??
+      (packets?.main.kind === 'receive-failed' ? packets : undefined),
     reasons: [linkEvidence(loss, lost, symptoms, state)],
     advice: [
-      [
-        { text: advice, from: [loss], without: { host: node, from: at - minute, until: at + minute }, open: true },
-        claim(`Check the network and the load of ${who} at that time.`, loss),
-      ],
-      link &&
-        names.size === 1 &&
-        claim(
-          `Only link ${link.name} is logged: a second one on another network (\`ring1_addr\`) survives the failure of one.`,
-          link,
-        ),
+      [unread, `Check the network and the load of ${who} at that time.`],
+      names.size === 1 && claim(addLink, links[0]),
     ],
   }
 }
 
 /** Pacemaker calls every node that leaves "lost". Only corosync's ring, or a fencing, tells how it left. */
 function mayBeOrderly(loss: Fact, state: State): Claim | undefined {
-  const { program, node, at } = loss
-  if (!pacemaker.programs.test(program) || state.periods('fencing').some(one => one.node === node)) return undefined
-  return {
-    text: 'Pacemaker reports a node as lost also after an orderly stop.',
-    from: [loss],
-    without: { kinds: ['ring', 'unfenceable'], from: at - skew, until: at + skew },
-  }
+  if (!pacemaker.programs.test(loss.program) || state.periods('fencing', loss.node).length > 0) return undefined
+  const text = 'Pacemaker reports a node as lost also after an orderly stop.'
+  return unless([['ring', 'unfenceable'], {}, loss.at - skew, loss.at + skew], text, loss)
 }
 
 /** corosync logs only changes of quorum, so a minority may have lost it before the log begins. */
 function quorumAfter({ host, at }: Fact, state: State): Claim | undefined {
-  const ring = state.find({ kinds: ['ring'], host, from: at - skew, until: at }).findLast(one => one.ring?.left?.length)
-  const { members = [], left = [], synced } = ring?.ring ?? {}
+  const change = state.all('ring', { host }, at - skew, at).findLast(({ ring }) => ring?.left?.length)
+  const { members = [], left = [], synced } = change?.ring ?? {}
   const all = new Set([...members, ...left]).size
-  if (!ring || !synced || members.length === all || 2 * members.length < all) return undefined
-  if (state.current('quorum', at, Number.POSITIVE_INFINITY).some(one => one.node === host)) return undefined
+  if (!synced || members.length === all || 2 * members.length < all) return undefined
+  if (state.causeAmong('quorum', host, at, Infinity)) return undefined
   const text = `${members.length} of ${all} nodes remained, and no loss of quorum is logged.`
-  return { text, from: [ring], without: { kinds: ['quorum-lost'], host, from: at, until: at + minute } }
+  return unless(['quorum-lost', { host }, at, at + minute], text, change)
 }

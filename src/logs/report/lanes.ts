@@ -1,7 +1,7 @@
 import type { Card, LaneAnswer, Lanes, Row } from '../../report/lanes.ts'
 import type { Diagnosis } from '../diagnosis.ts'
 import { duration } from '../duration.ts'
-import { clockOf } from '../incidents/account.ts'
+import { clockOf } from '../incidents/sentences.ts'
 import type { ReplayedAnswer } from '../replay/replay.ts'
 import { replayText } from '../replay/text.ts'
 import type { Statement, Told } from '../told.ts'

@@ -26,7 +26,7 @@ test('a cured fault cannot be claimed to last', () => {
 })
 
 test('an absence is claimed only after a search of facts that were all retained', () => {
-  const lacks = (state: State) => printed(state, { without: { kinds: ['quorum-gained'] } })
+  const lacks = (state: State) => printed(state, { without: ['quorum-gained'] })
   expect([stateOf('boot'), stateOf('boot', 'quorum-gained'), stateOf('boot', 'dropped')].map(lacks)).toEqual([
     true,
     false,

@@ -7,7 +7,7 @@ import type { Search, State } from './state.ts'
 /** A sentence that may be printed if the state supports it. */
 export interface Claim {
   readonly text: string
-  /** The facts that the sentence rests on. Their lines are cited. */
+  /** The facts that the sentence rests on. Their lines are cited. Without any, the sentence is not supported. */
   readonly from: readonly Fact[]
   /** The sentence gives a cause of this fact, so what it rests on must not begin later. */
   readonly before?: Fact
@@ -19,11 +19,11 @@ export interface Claim {
   readonly open?: true
 }
 
-/** A claim, unless a precondition was false. */
-export type Candidate = Claim | undefined | false
+/** A claim, unless a precondition was false. A plain sentence rests on the fact that its passage is about. */
+export type Candidate = Claim | string | undefined | false
 
-/** The sentences of a passage. Of a nested list, only the first that is supported is used. */
-export type Passage = readonly (Candidate | readonly Candidate[])[]
+/** One sentence or several. Of a nested list, only the first that is supported is used. */
+export type Passage = Candidate | readonly (Candidate | readonly Candidate[])[]
 
 declare const checked: unique symbol
 
@@ -40,23 +40,21 @@ export function check(state: State, passage: Passage): Checked[] {
   })
 }
 
-export function supported(state: State, passage: Passage): Claim[] {
-  return passage.flatMap(alternatives => [alternatives].flat().find(one => supports(state, one)) ?? [])
+export function supported(state: State, passage: Passage, ...about: readonly Fact[]): Claim[] {
+  return [passage].flat().flatMap(alternatives => {
+    const claims = [alternatives].flat().map(one => one && (typeof one === 'string' ? { text: one, from: about } : one))
+    return claims.find(one => one && supports(state, one)) || []
+  })
 }
 
-export function supports(state: State, claim: Candidate): claim is Claim {
-  if (!claim) return false
-  const { from, before, without, lasting } = claim
+export function supports(state: State, { from, before, without, lasting }: Claim): boolean {
   if (from.length === 0 || from.some(fact => state.facts[fact.order] !== fact)) return false
   if (before && from.every(({ at }) => at > before.at + skew)) return false
-  if (without && (state.find(without).length > 0 || wereDropped(state, without))) return false
-  return (
-    !lasting ||
-    !(lasting.end || wereDropped(state, { kinds: aspects[lasting.aspect].good ?? [], from: lasting.first.at }))
-  )
+  if (without && (state.first(...without) || wereDropped(state, without))) return false
+  return !lasting || !(lasting.end || wereDropped(state, [aspects[lasting.aspect].good ?? [], {}, lasting.first.at]))
 }
 
 /** Whether a limit has dropped facts that the search might have found. */
-function wereDropped(state: State, { kinds, from = -Infinity }: Search): boolean {
-  return state.find({ kinds: ['dropped'], from }).some(({ name }) => kinds?.some(kind => kind === name) ?? true)
+function wereDropped(state: State, [kinds, , from]: Search): boolean {
+  return state.all('dropped', {}, from).some(({ name }) => [kinds].flat().some(one => one === name || one === 'any'))
 }

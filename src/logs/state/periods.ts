@@ -1,15 +1,17 @@
 import { type Fact, type FactKind, lastTime, minute } from '../facts/fact.ts'
 import { groupedBy } from '../grouped.ts'
-import { type Aspect, aspects } from './aspects.ts'
+import { type Aspect, aspects, ranking } from './aspects.ts'
 
 /** A time during which one aspect of a node, a resource or a ticket was in a bad state. */
 export interface Period {
   readonly aspect: Aspect
   /** The node whose state it is. For a view, such as the membership, that is the host that holds the view. */
   readonly node: string
-  readonly first: Fact
-  /** The facts that show the bad state, in order. */
+  /** The facts that show the bad state, in order. `main` is the first of the most informative kind. */
   readonly facts: Fact[]
+  readonly first: Fact
+  last: Fact
+  main: Fact
   /** The fact that shows the good state again. */
   end?: Fact | undefined
   /** The restart of the host or its daemon, after which its view no longer held. */
@@ -17,6 +19,13 @@ export interface Period {
   /** How often the state was good in between. */
   relapses: number
 }
+
+const aspectsByKind = groupedBy(
+  ranking.flatMap(aspect =>
+    [...new Set([aspects[aspect].bad, aspects[aspect].good].flat())].map(kind => ({ aspect, kind })),
+  ),
+  ({ kind }) => kind,
+)
 
 /** Folds the facts of a timeline into the periods of each aspect, in the order of their beginning. */
 export function periodsIn(facts: readonly Fact[]): Period[] {
@@ -27,23 +36,20 @@ export function periodsIn(facts: readonly Fact[]): Period[] {
   const views = new Map<string, Period[]>()
 
   function worsen(aspect: Aspect, subject: string, fact: Fact): void {
-    const { of = [], pause = 10 * minute, relapses, echoes } = aspects[aspect]
+    const { bad, of = [], pause = 10 * minute, relapses, echoes } = aspects[aspect]
     const known = latest.get(subject) ?? []
     const last = known.at(-1)
-    const isNear = last && !last.restart && fact.at - lastTime(last.facts.at(-1) ?? fact) <= pause
+    const isNear = last && !last.restart && fact.at - lastTime(last.last) <= pause
     const isEcho = last?.end && echoes?.(fact, last.end, last.facts)
     if (last && (isEcho || (isNear && (!last.end || relapses)))) {
       last.facts.push(fact)
+      last.last = fact
+      if (bad.indexOf(fact.kind) < bad.indexOf(last.main.kind)) last.main = fact
       if (last.end && !isEcho) Object.assign(last, { end: undefined, relapses: last.relapses + 1 })
       return
     }
-    const period = {
-      aspect,
-      node: of.includes('host') ? fact.host : fact.node,
-      first: fact,
-      facts: [fact],
-      relapses: 0,
-    }
+    const node = of.includes('host') ? fact.host : fact.node
+    const period = { aspect, node, facts: [fact], first: fact, last: fact, main: fact, relapses: 0 }
     all.push(period)
     if (last && !last.end) known.push(period)
     else latest.set(subject, [period])
@@ -66,27 +72,13 @@ export function periodsIn(facts: readonly Fact[]): Period[] {
   return all
 }
 
-const aspectsByKind = groupedBy(
-  (Object.keys(aspects) as Aspect[]).flatMap(aspect => {
-    const { bad, good = [] } = aspects[aspect]
-    return [...new Set([...bad, ...good])].map(kind => ({ aspect, kind }))
-  }),
-  ({ kind }) => kind,
-)
-
 /** Returns the first fact of the earliest of these kinds that the period has. */
 export function factOf({ facts }: Period, ...kinds: readonly FactKind[]): Fact | undefined {
   return kinds.map(kind => facts.find(one => one.kind === kind)).find(one => one !== undefined)
 }
 
-/** Returns the most informative fact of a period. */
-export function mainFact(period: Period): Fact {
-  return factOf(period, ...aspects[period.aspect].bad) ?? period.first
-}
-
 /** Returns the fact with the longest span among those of the most informative kind. */
-export function longest(period: Period): Fact {
-  const main = mainFact(period)
+export function longest({ main, facts }: Period): Fact {
   const spanOf = ({ span = '' }: Fact) => Number.parseFloat(span)
-  return period.facts.reduce((a, b) => (b.kind === main.kind && spanOf(b) > spanOf(a) ? b : a), main)
+  return facts.reduce((a, b) => (b.kind === main.kind && spanOf(b) > spanOf(a) ? b : a), main)
 }

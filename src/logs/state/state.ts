@@ -1,18 +1,17 @@
-import { type Fact, type FactKind, lastTime, second } from '../facts/fact.ts'
+import { type Fact, type FactKind, lastTime, minute, second } from '../facts/fact.ts'
 import { groupedBy } from '../grouped.ts'
 import type { Aspect } from './aspects.ts'
 import { type Period, periodsIn } from './periods.ts'
 
-/** A search for facts. Its times are widened to whole seconds, since some logs have no fractions. */
-export interface Search {
-  /** Without kinds, the search is for all facts that `host` wrote. */
-  readonly kinds?: readonly FactKind[]
-  readonly node?: string
-  readonly host?: string
-  readonly resource?: string | undefined
-  readonly from?: number
-  readonly until?: number
-}
+/** A search for facts. Its times are widened to whole seconds, since some logs have no fractions. `any` needs a host. */
+export type Search = readonly [
+  kinds: FactKind | readonly FactKind[] | 'any',
+  details?: { readonly [Key in 'node' | 'host' | 'resource' | 'program']?: string | undefined },
+  from?: number,
+  until?: number,
+]
+
+type Aspects = Aspect | readonly Aspect[]
 
 /** A cured fault may still have effects for this many milliseconds. */
 const aftermath = 10 * second
@@ -21,7 +20,7 @@ const aftermath = 10 * second
 export class State {
   readonly facts: readonly Fact[]
   readonly #byKind: ReadonlyMap<FactKind, readonly Fact[]>
-  readonly #byHost: ReadonlyMap<string, readonly Fact[]>
+  readonly #byHost: ReadonlyMap<string | undefined, readonly Fact[]>
   readonly #periods: ReadonlyMap<Aspect, readonly Period[]>
 
   constructor(facts: readonly Fact[]) {
@@ -32,25 +31,40 @@ export class State {
   }
 
   /** Returns the matching facts, in order. */
-  find({ kinds, node, host, resource, from = -Infinity, until = Infinity }: Search): Fact[] {
-    const lists = kinds?.map(kind => this.#byKind.get(kind)) ?? [this.#byHost.get(host ?? '')]
-    return lists
+  all(...[kinds, { node, host, resource, program } = {}, from = -Infinity, until = Infinity]: Search): Fact[] {
+    return (kinds === 'any' ? [this.#byHost.get(host)] : [kinds].flat().map(kind => this.#byKind.get(kind)))
       .flatMap((all = []) => all.slice(indexAt(all, startOf(from)), indexAt(all, startOf(until) + second)))
       .filter(one => (node ?? one.node) === one.node && (host ?? one.host) === one.host)
-      .filter(one => (resource ?? one.resource) === one.resource)
+      .filter(one => (resource ?? one.resource) === one.resource && (program ?? one.program) === one.program)
       .sort((a, b) => a.order - b.order)
   }
 
-  periods(aspect: Aspect): readonly Period[] {
-    return this.#periods.get(aspect) ?? []
+  first(...search: Search): Fact | undefined {
+    return this.all(...search)[0]
+  }
+
+  /** Returns the periods of each of these aspects in turn, of one node or of all. */
+  periods(aspects: Aspects, node?: string): Period[] {
+    const all = [aspects].flat().flatMap(aspect => this.#periods.get(aspect) ?? [])
+    return node === undefined ? all : all.filter(one => one.node === node)
+  }
+
+  /** Returns the periods that began within `span` before or after `at`. */
+  near(aspects: Aspects, at: number, span: number, node?: string): Period[] {
+    return this.periods(aspects, node).filter(({ first }) => Math.abs(first.at - at) <= span)
   }
 
   /** Returns the periods that had begun by `at`, showed within `span` before it, and were not yet over. */
-  current(aspect: Aspect, at: number, span: number): Period[] {
-    return this.periods(aspect).filter(({ first, facts, end, restart }) => {
+  current(aspects: Aspects, at: number, span: number, node?: string): Period[] {
+    return this.periods(aspects, node).filter(({ first, facts, end, restart }) => {
       if (first.at >= startOf(at) + second || ((restart ?? end)?.at ?? at) < at - aftermath) return false
       return facts.some(one => one.at < startOf(at) + second && lastTime(one) >= at - span)
     })
+  }
+
+  /** Finds the latest period of a node that was current at a time, of the first aspect that has one. */
+  causeAmong(aspects: Aspects, node: string, at: number, span: number = 2 * minute): Period | undefined {
+    return [aspects].flat().flatMap(aspect => this.current(aspect, at, span, node).slice(-1))[0]
   }
 }
 

@@ -1,0 +1,82 @@
+import { type FactKind, minute, second } from '../facts/fact.ts'
+import type { Aspect } from '../state/aspects.ts'
+import type { Narrator } from './account.ts'
+import { absenceAccount, corosyncAccount, daemonAccount, pmxcfsAccount } from './daemons.ts'
+import { blockedAccount, planAccount } from './decisions.ts'
+import { fencingAccount, uncleanAccount } from './fencing.ts'
+import { membershipAccount } from './membership.ts'
+import { messageAccount } from './messages.ts'
+import { linkAccount, packetsAccount, tokenAccount } from './network.ts'
+import { quorumAccount } from './quorum.ts'
+import { rebootAccount, resetAccount, watchdogAccount } from './resets.ts'
+import { agentAccount, banAccount, operationAccount } from './resources.ts'
+import { claim, say } from './sentences.ts'
+import { statusAccount } from './summary.ts'
+
+const servantCauses: Readonly<Record<string, string>> = {
+  cluster: 'corosync on that node hangs or has ended, or it is waiting for a new membership',
+  pcmk: 'Pacemaker on that node does not answer, has no quorum, or finds the node unclean',
+}
+
+/** The aspects that need more than their general account. */
+export const narrators: Partial<Record<Aspect, Narrator>> = {
+  fencing: fencingAccount,
+  unclean: uncleanAccount,
+  reset: resetAccount,
+  reboot: rebootAccount,
+  watchdog: watchdogAccount,
+  corosync: corosyncAccount,
+  'corosync-absent': absenceAccount,
+  daemon: daemonAccount,
+  pmxcfs: pmxcfsAccount,
+  quorum: quorumAccount,
+  membership: membershipAccount,
+  token: tokenAccount,
+  link: linkAccount,
+  packets: packetsAccount,
+  operation: operationAccount,
+  ban: banAccount,
+  agent: agentAccount,
+  'fence-device': agentAccount,
+  plan: planAccount,
+  blocked: blockedAccount,
+  error: messageAccount,
+  warning: messageAccount,
+  remark: messageAccount,
+  status: statusAccount,
+  // The network of a node that is online now has recovered.
+  'no-ring': ({ end }) => (end?.program === 'status' ? { severity: 'possible' } : {}),
+  // Every new cluster logs this until it is configured.
+  'no-fencing': ({ end }) => (end ? { severity: 'possible' } : {}),
+  // The kernel logs links as down while it sets them up.
+  card: ({ node, first: { at } }, state) =>
+    state.first(['boot', 'started'], { host: node }, at - minute, at + minute) ? { severity: 'note' } : {},
+  ticket: ({ facts, first, end }, _, { cause }) => {
+    const isOnly = (kind: FactKind) => facts.every(one => one.kind === kind)
+    if (isOnly('ticket-withdrawn') && !cause) return { severity: 'change' }
+    // An election without a winner is repeated at once.
+    return end && end.at - first.at < 10 * second && isOnly('ticket-undecided') ? { severity: 'note' } : {}
+  },
+  // One period has the lost connections of all resources.
+  replica: ({ first }, _, { cause }) => {
+    if (!cause) return {}
+    const own = cause.facts.filter(one => one.name === first.name?.replace(/\/\d+$/, '') && one.order < first.order)
+    const losses = [...new Map(own.toReversed().map(one => [one.value, one])).values()].reverse()
+    if (losses.length < 2 && (own[0] === cause.main || !first.name?.includes('/'))) return {}
+    const reasons = losses.slice(-3).map(loss => say`${loss}.`)
+    return { cause: undefined, reasons, covers: own.length > 0 ? [cause] : [] }
+  },
+  servant: ({ facts, first }) => ({
+    reasons: [facts.map(one => one.why && claim(`${one.why}.`, one))],
+    usually: `Usually ${servantCauses[first.name ?? ''] ?? 'that disk is slow, or its paths are down'}.`,
+  }),
+  shutdown: ({ first, end, facts }, _, { reasons }) => {
+    const signalled =
+      'corosync got a signal, as from systemd or `kill`. That is an orderly stop, unless Pacemaker was still running, which then fails.'
+    return {
+      severity: end ? 'note' : 'change',
+      meaning: [facts.map(one => one.why && claim(`${one.why}.`, one))],
+      reasons: first.value === 'signal' ? [claim(signalled, first)] : reasons,
+    }
+  },
+}
