@@ -49,3 +49,8 @@ export function chainOf({ path, parts }: Incident, context: readonly Fact[]): Li
   const text = `about ${span} from the event${timed('at', first)} until ${end.resource} ran again; the fault may be older`
   return [...shown, { role: 'outage', text, told: [first.told, end.told], inferred: true }]
 }
+
+/** Returns the time of day of a link. An outage has none. */
+export function timeOfLink({ role, told: [first] }: Link): string {
+  return role === 'outage' ? '' : (/\d\d:\d\d:\d\d/.exec(first?.time ?? '')?.[0] ?? '')
+}

@@ -1,6 +1,7 @@
 import type { Card, LaneAnswer, Lanes, Row } from '../../report/lanes.ts'
 import type { Diagnosis } from '../diagnosis.ts'
 import { duration } from '../duration.ts'
+import { timeOfLink } from '../incidents/chain.ts'
 import { clockOf } from '../incidents/sentences.ts'
 import type { ReplayedAnswer } from '../replay/replay.ts'
 import { replayText } from '../replay/text.ts'
@@ -18,10 +19,7 @@ export function lanesOf(title: string, diagnosis: Diagnosis, unread: readonly st
   const steps = answers.flatMap(({ chain }, answer) =>
     chain.flatMap(({ role, told: [first] }, step) => (first && role !== 'outage' ? { answer, step, role, first } : [])),
   )
-  const all = momentsOf(
-    diagnosis,
-    answers.flatMap(({ chain }) => chain),
-  )
+  const all = momentsOf(diagnosis, answers)
   const cited = new Set(steps.map(({ first }) => first))
   const shown = all.filter(({ told }, i) => i >= all.length - most.rows || told.some(one => cited.has(one)))
   const { names, labels } = lanesFor(shown, diagnosis)
@@ -30,35 +28,24 @@ export function lanesOf(title: string, diagnosis: Diagnosis, unread: readonly st
     const pause = at - (shown[i - 1]?.at ?? at)
     const own = steps.filter(({ first }) => told.includes(first)).map(({ first, ...step }) => step)
     const lanes = new Set(about.map(node => (names.includes(node) ? names.indexOf(node) : names.length)))
-    return {
-      time: clockOf(told[0]?.time),
-      ...(pause >= 5_000 && { pause: spanOf(pause) }),
-      cards: [...lanes]
-        .sort((a, b) => a - b)
-        .map((lane): Card => ({ text, kind: source, lane, places: places(told), steps: own })),
-    }
+    const cardIn = (lane: number): Card => ({ ...cite({ text, told }), kind: source, lane, steps: own })
+    const cards = [...lanes].sort((a, b) => a - b).map(cardIn)
+    return { time: clockOf(told[0]?.time), ...(pause >= 5_000 && { pause: spanOf(pause) }), cards }
   })
   const leftOut = [
     [diagnosis.answers.length - answers.length, 'further answers are not shown: muster explain --json has them'],
     [all.length - shown.length, 'earlier events are not shown: muster explain --json has them'],
     [diagnosis.dropped, 'earlier events were not kept: give a shorter span of the logs to see them'],
   ] as const
-  return {
-    title,
-    lanes: labels,
-    rows,
-    answers: answers.map(one => answerOf(one, rowOf)),
-    advice: diagnosis.advice.map(cite),
-    notes: [
-      ...unread,
-      ...diagnosis.notes,
-      ...leftOut.flatMap(([count, text]) => (count > 0 ? `${count} ${text}.` : [])),
-    ],
-  }
+  const omissions = leftOut.flatMap(([count, text]) => (count > 0 ? `${count} ${text}.` : []))
+  const notes = [...unread, ...diagnosis.notes, ...omissions]
+  const advice = diagnosis.advice.map(cite)
+  return { title, lanes: labels, rows, answers: answers.map(one => answerOf(one, rowOf)), advice, notes }
 }
 
 /** Returns the events, and the links of chains that rest on a line which is no event by itself. */
-function momentsOf({ events, timeline }: Diagnosis, links: readonly Statement[]): Moment[] {
+function momentsOf({ events, timeline }: Diagnosis, answers: readonly ReplayedAnswer[]): Moment[] {
+  const links = answers.flatMap(({ chain }) => chain)
   const facts = new Map(timeline.map(fact => [fact.told, fact]))
   const covered = new Set(events.flatMap(({ told }) => told))
   const further = links.flatMap(({ text, told: [first] }) => {
@@ -75,10 +62,8 @@ function momentsOf({ events, timeline }: Diagnosis, links: readonly Statement[])
 
 /** Each node has a lane, in the order of their names. Those beyond the limit share the last one. */
 function lanesFor(moments: readonly Moment[], { tellers }: Diagnosis): { names: string[]; labels: string[] } {
-  const all = [...new Set(moments.flatMap(({ about }) => about))].sort((a, b) =>
-    a.localeCompare(b, 'en', { numeric: true }),
-  )
-  const names = all.slice(0, most.lanes)
+  const all = [...new Set(moments.flatMap(({ about }) => about))]
+  const names = all.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).slice(0, most.lanes)
   const labels = names.map(name => {
     const teller = tellers.find(({ host, known }) => known && host?.split('.')[0] === name.split('.')[0])
     return teller ? `${name} (node ${teller.node})` : name
@@ -86,23 +71,13 @@ function lanesFor(moments: readonly Moment[], { tellers }: Diagnosis): { names: 
   return { names, labels: all.length > names.length ? [...labels, 'others'] : labels }
 }
 
-function answerOf(
-  { time = '', text, chain, unknown, replay }: ReplayedAnswer,
-  rowOf: ReadonlyMap<string, number>,
-): LaneAnswer {
-  return {
-    time: clockOf(time),
-    text,
-    unknown,
-    replay: replay && replayText(replay),
-    chain: chain.map(link => ({
-      ...cite(link),
-      role: link.role,
-      inferred: link.inferred === true,
-      time: link.role === 'outage' ? '' : (/\d\d:\d\d:\d\d/.exec(link.told[0]?.time ?? '')?.[0] ?? ''),
-      rows: link.told.flatMap(one => rowOf.get(placeOf(one)) ?? []),
-    })),
-  }
+function answerOf(answer: ReplayedAnswer, rowOf: ReadonlyMap<string, number>): LaneAnswer {
+  const { time, text, unknown, replay } = answer
+  const chain = answer.chain.map(link => {
+    const rows = link.told.flatMap(one => rowOf.get(placeOf(one)) ?? [])
+    return { ...cite(link), role: link.role, inferred: link.inferred === true, time: timeOfLink(link), rows }
+  })
+  return { time: clockOf(time), text, unknown, replay: replay && replayText(replay), chain }
 }
 
 function spanOf(ms: number): string {
@@ -113,11 +88,7 @@ function spanOf(ms: number): string {
 }
 
 function cite({ text, told }: Statement): { readonly text: string; readonly places: readonly string[] } {
-  return { text, places: places(told) }
-}
-
-function places(told: readonly Told[]): string[] {
-  return [...new Set(told.map(placeOf))].slice(0, most.places)
+  return { text, places: [...new Set(told.map(placeOf))].slice(0, most.places) }
 }
 
 function placeOf({ file, line }: Told): string {

@@ -12,10 +12,9 @@ export function pictureOf(title: string, { tellers, events, answers }: Diagnosis
   const all = [...new Set([...telling, ...events.flatMap(({ members = [] }) => members)])].sort((a, b) => a - b)
   const nodes = all.length > mostLanes ? all.filter(id => telling.has(id)).slice(0, mostLanes) : all
   const start = nodes.map((): NodeSnapshot => ({ up: true, phase: '', fields: {} }))
-  const pictures = [...start]
   /** The last membership that each node has logged. */
   const rings = new Map<NodeId, readonly NodeId[]>()
-  let quorate = new Map<NodeId, boolean>()
+  const quorate = new Map<NodeId, boolean>()
   const begin = events.map(one => one.at).find(at => at !== undefined) ?? 0
 
   function step(event: LoggedEvent): StoryStep {
@@ -23,13 +22,10 @@ export function pictureOf(title: string, { tellers, events, answers }: Diagnosis
     const changed: (NodeSnapshot & { node: number })[] = []
     const set = (id: NodeId, picture: NodeSnapshot) => {
       const node = nodes.indexOf(id)
-      if (node < 0) return
-      pictures[node] = picture
-      changed.push({ node, ...picture })
+      if (node >= 0) changed.push({ node, ...picture })
     }
     if (members) {
-      if (event.quorate !== undefined)
-        quorate = new Map([...quorate, ...members.map(id => [id, event.quorate === true] as const)])
+      if (event.quorate !== undefined) for (const id of members) quorate.set(id, event.quorate)
       const fields = { members: members.join(' ') }
       for (const id of members) set(id, { up: true, phase: phaseOf(quorate.get(id)), fields })
       for (const id of by) rings.set(id, members)
@@ -39,24 +35,11 @@ export function pictureOf(title: string, { tellers, events, answers }: Diagnosis
         if (!heard.has(id) && !telling.has(id)) set(id, { up: false, phase: '', fields: {} })
     }
     const first = nodes.indexOf(by[0] ?? -1)
-    return {
-      kind: members ? 'deliver' : 'operator',
-      text,
-      changes: [],
-      sends: [],
-      pictures: changed,
-      network: '',
-      ...(first >= 0 && by.length === 1 && { at: first }),
-      ...(at !== undefined && { time: at - begin }),
-    }
+    const place = { ...(first >= 0 && by.length === 1 && { at: first }), ...(at !== undefined && { time: at - begin }) }
+    const kind = members ? 'deliver' : 'operator'
+    return { kind, text, changes: [], sends: [], pictures: changed, network: '', ...place }
   }
-  return {
-    title,
-    text: answers[0]?.text ?? '',
-    nodes,
-    start,
-    steps: events.map(step),
-  }
+  return { title, text: answers[0]?.text ?? '', nodes, start, steps: events.map(step) }
 }
 
 function phaseOf(quorate: boolean | undefined): string {

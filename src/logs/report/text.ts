@@ -5,6 +5,7 @@ import { describe } from '../facts/describe.ts'
 import type { Fact } from '../facts/fact.ts'
 import { isOfCluster } from '../facts/match.ts'
 import { textOf } from '../incidents/answer.ts'
+import { timeOfLink } from '../incidents/chain.ts'
 import { clockOf } from '../incidents/sentences.ts'
 import type { ReplayedAnswer } from '../replay/replay.ts'
 import { replayText } from '../replay/text.ts'
@@ -36,7 +37,7 @@ export interface Context {
 
 /** Formats a diagnosis. The first five lines answer the operator's questions, and are not wrapped, so that they stay five. */
 export function reportDiagnosis(diagnosis: Diagnosis, isVerbose: boolean, context: Context = {}): string {
-  const { answers, timeline, events, notes, dropped } = diagnosis
+  const { answers, timeline, notes, dropped } = diagnosis
   const { more = [], files = [], isPartial = false } = context
   if (timeline.length === 0) return ''
   const most = isVerbose ? verbose : brief
@@ -50,42 +51,30 @@ export function reportDiagnosis(diagnosis: Diagnosis, isVerbose: boolean, contex
   const rest = answers.slice(isHealthy ? 0 : 1)
   const next = isHealthy ? [] : nextGravest(answers, factOf)
   // The problems of a status have a section of their own.
+  const reports = rest.filter(isReported).flatMap(one => factOf(one) ?? [])
   const others = rest.filter(one => (isVerbose || (one.severity !== 'note' && !next.includes(one))) && !isReported(one))
   const explained = others.slice(0, most.explained - 1).filter(({ severity }) => severity !== 'note')
   const named = others.slice(explained.length, most.named)
-  const unnamed = rest.filter(
-    one => !next.includes(one) && (one.severity !== 'note' || (isVerbose && !isReported(one))),
-  )
+  const unnamed = rest.filter(one => !next.includes(one) && (one.severity !== 'note' || others.includes(one)))
   const opening = openingOf(answers, first && factOf(first))
   // Without a fault, the state of the cluster says more than the other events.
-  const state = opening.startsWith('No ') && !isHealthy && first.severity === 'possible' ? diagnosis.state : []
-  const also = [
-    ...next.map(one => summaryOf(one, cite)),
-    ...state.map(({ text, told }) => `${text} ${cite(told)}`),
-    countsOf(unnamed, next.length > 0, isVerbose),
-  ]
-  const sections = [
-    [
-      ...(isHealthy ? healthLines(diagnosis, factOf, isPartial, cite) : answerLines(first, cite, opening)),
-      labelled('Also', also.join(' ').trim()),
-    ],
+  const state = opening.startsWith('No ') && first?.severity === 'possible' ? diagnosis.state : []
+  const also = [...next.map(one => summaryOf(one, cite)), ...state.map(({ text, told }) => `${text} ${cite(told)}`)]
+  const fifth = labelled('Also', [...also, countsOf(unnamed, next.length > 0, isVerbose)].join(' ').trim())
+  const omitted = `${dropped} of the oldest events were not explained: give a shorter span of the logs for those.`
+  return paragraphs([
+    [...(isHealthy ? healthLines(diagnosis, factOf, isPartial, cite) : answerLines(first, cite, opening)), fifth],
     isHealthy || isReported(first) ? [] : detailLines(first, cite),
     ...explained.map(one => [...answerLines(one, cite), ...detailLines(one, cite)]),
     named.map((one, i) => `${i === 0 ? 'Further events:\n' : ''}  ${summaryOf(one, cite)}`),
-    statusLines(
-      rest.filter(isReported).flatMap(one => factOf(one) ?? []),
-      cite,
-    ),
-    eventLines(diagnosis, events.slice(-(isHealthy ? Math.max(most.events, 10) : most.events) || events.length)),
-    [
-      ...more,
-      ...notes,
-      ...(dropped > 0
-        ? [`${dropped} of the oldest events were not explained: give a shorter span of the logs for those.`]
-        : []),
-    ],
-  ]
-  return sections.flatMap(lines => (lines.length > 0 ? `${plain(lines.join('\n'))}\n\n` : [])).join('')
+    statusLines(reports, cite),
+    eventLines(diagnosis, isHealthy ? Math.max(most.events, 10) : most.events),
+    [...more, ...notes, ...(dropped > 0 ? [omitted] : [])],
+  ])
+}
+
+function paragraphs(all: readonly (readonly string[])[]): string {
+  return all.map(lines => (lines.length > 0 ? `${plain(lines.join('\n'))}\n\n` : '')).join('')
 }
 
 /** Chooses the answers that the fifth line names: the next faults and moves, and what a status shows beyond the logs. */
@@ -93,12 +82,8 @@ function nextGravest(answers: readonly ReplayedAnswer[], factOf: FactOf): Replay
   const logged = new Set(answers.map(factOf).flatMap(one => (one?.kind === 'reported' ? [] : (one?.resource ?? []))))
   const notable = answers.slice(1).filter(one => {
     const { kind, resource = '', topic, explanation } = factOf(one) ?? {}
-    if (kind !== 'reported')
-      return (
-        one.severity === 'fault' ||
-        (one.severity !== 'note' &&
-          (one.kind === 'move' || kind === 'failure-on-record' || (explanation && kind !== 'agent-warning')))
-      )
+    const isKnown = one.kind === 'move' || kind === 'failure-on-record' || (explanation && kind !== 'agent-warning')
+    if (kind !== 'reported') return one.severity === 'fault' || (one.severity !== 'note' && isKnown)
     if (logged.has(resource) || one.severity === 'fault') return !logged.has(resource)
     if (topic === 'threshold') return false
     return one.severity === 'possible' ? topic !== 'message' : topic === 'inactive'
@@ -106,10 +91,12 @@ function nextGravest(answers: readonly ReplayedAnswer[], factOf: FactOf): Replay
   return notable.slice(0, mostNext)
 }
 
+/** An event such as an agent's error says nothing without its message, so that is quoted. */
 function summaryOf(answer: ReplayedAnswer, cite: Cite): string {
   const { what, why, ended } = answer
-  const text = textOf([...what.slice(0, 1), ...why.slice(0, 1).flatMap(quotation)])
-  return `${dated(answer)}${text} ${ended ? 'That ended. ' : ''}${cite(what[0]?.told ?? [])}`
+  const quotation = /^The (?:agent said|log has|reason given is) ".*?"\.(?= [A-Z`/]|$)/.exec(why[0]?.text ?? '')
+  const sentences = [what[0]?.text, quotation?.[0], ended && 'That ended.', cite(what[0]?.told ?? [])]
+  return dated(answer) + sentences.filter(Boolean).join(' ')
 }
 
 /** Formats the answer to logs in which the cluster's daemons have only lines that state no fact. */
@@ -123,7 +110,7 @@ export function reportRoutine(): string {
 export function reportAnswers(answers: readonly ReplayedAnswer[]): string {
   const cite = citer(answers.flatMap(({ chain }) => chain.flatMap(({ told }) => told.map(({ file }) => file))))
   const shown = answers.filter(({ severity }) => severity !== 'note').slice(0, verbose.explained)
-  return shown.map(one => `${plain([...answerLines(one, cite), ...detailLines(one, cite)].join('\n'))}\n\n`).join('')
+  return paragraphs(shown.map(one => [...answerLines(one, cite), ...detailLines(one, cite)]))
 }
 
 /** An error of a daemon needs no opening, since it may well be a fault. */
@@ -132,12 +119,6 @@ function openingOf(answers: readonly ReplayedAnswer[], fact: Fact | undefined): 
     return ''
   if (fact?.kind === 'reported') return fact.value === 'note' ? 'A past failure: ' : 'Possibly wrong: '
   return answers.some(({ severity }) => severity === 'possible') ? 'No definite fault. ' : 'No fault was recognised. '
-}
-
-/** An event such as an agent's error says nothing without its message. */
-function quotation(statement: Statement): Statement[] {
-  const [text] = /^The (?:agent said|log has|reason given is) ".*?"\.(?= [A-Z`/]|$)/.exec(statement.text) ?? []
-  return text ? [{ ...statement, text }] : []
 }
 
 /** Lists what the statuses and configurations show. A command is not wrapped, so that it can be copied. */
@@ -160,75 +141,47 @@ function dated({ time }: ReplayedAnswer): string {
 }
 
 function answerLines(answer: ReplayedAnswer, cite: Cite, opening = ''): string[] {
-  const { what, why, over, todo, severity, replay } = answer
-  const cited = (all: readonly Statement[]) =>
-    all.length > 0
-      ? `${textOf(all)} ${cite(all.flatMap(({ told }) => told.slice(0, all.length > 1 ? 1 : mostPlaces)))}`
-      : ''
+  const { what, why, over, todo, severity, replay, ended } = answer
+  const placesOf = (all: readonly Statement[]) => all.flatMap(({ told }) => told.slice(0, all[1] ? 1 : mostPlaces))
+  const cited = (all: readonly Statement[]) => all[0] && `${textOf(all)} ${cite(placesOf(all))}`
   const [cause] = answer.kind === 'move' ? (replay?.causes ?? []) : []
-  const replayed = cause && `The replay of ${replay?.input} shows why: ${cause.text}.`
+  const read = ended ? 'If that was not intended, read' : 'Add'
+  const usual =
+    severity === 'change' ? 'Nothing, if that was intended.' : `${read} the logs of all nodes for that time.`
   return [
-    labelled('What', `${opening}${dated(answer)}${cited(what)}`),
-    labelled('Why', replayed ?? cited(why)),
-    labelled('Over', cited(over) || 'No recognised line tells.'),
-    labelled(
-      'Do',
-      (cause?.change && `To avoid it, ${cause.change.text}.`) ??
-        (textOf(todo) ||
-          (severity === 'change'
-            ? 'Nothing, if that was intended.'
-            : answer.ended
-              ? 'If that was not intended, read the logs of all nodes for that time.'
-              : 'Add the logs of all nodes for that time.')),
-    ),
+    labelled('What', `${opening}${dated(answer)}${cited(what) ?? ''}`),
+    labelled('Why', cause ? `The replay of ${replay?.input} shows why: ${cause.text}.` : (cited(why) ?? '')),
+    labelled('Over', cited(over) ?? 'No recognised line tells.'),
+    labelled('Do', cause?.change ? `To avoid it, ${cause.change.text}.` : textOf(todo) || usual),
   ]
 }
 
 /** Without a line about the state of a cluster, nothing shows that it was well. */
-function healthLines(
-  { state, timeline, answers }: Diagnosis,
-  factOf: FactOf,
-  isPartial: boolean,
-  cite: Cite,
-): string[] {
+function healthLines(diagnosis: Diagnosis, factOf: FactOf, isPartial: boolean, cite: Cite): string[] {
+  const { state, timeline, answers } = diagnosis
   const error = timeline.findLast(({ kind }) => kind === 'error')
   const shown = answers.filter(one => factOf(one)?.kind === 'reported').slice(0, mostNext + 1)
   // A status does not show whether a node or resource was switched off on purpose.
   const isDoubtful = error || isPartial || shown.some(one => factOf(one)?.topic === 'inactive')
   const isWell = !isDoubtful && (state.length > 0 || answers.some(one => factOf(one)?.kind !== 'remark'))
+  const verdict = isWell
+    ? 'Muster recognises nothing wrong with the cluster'
+    : 'No incident of the cluster was recognised'
   const isLogged = timeline.some(({ program }) => !/^(?:status|configuration)$/.test(program))
   const where = isPartial ? 'the files that were read' : isLogged ? 'these logs' : 'this output'
   const harmless = [...answers.filter(one => factOf(one)?.kind !== 'reported').slice(0, 1), ...shown]
-  const note = [
-    ...harmless.flatMap(({ what, why }) => [...what, ...why.filter(({ open }) => !open)]),
-    ...(error
-      ? [
-          {
-            text: `${isOfCluster(error.program) ? '' : 'Besides, '}${describe(error)}.`,
-            told: [error.told],
-          },
-        ]
-      : []),
-  ]
-  const advice = harmless.flatMap(({ todo, ended }) => todo.filter(({ open }) => !open && !ended)).slice(0, 1)
+  const note: Statement[] = harmless.flatMap(({ what, why }) => [...what, ...why.filter(({ open }) => !open)])
+  if (error)
+    note.push({ text: `${isOfCluster(error.program) ? '' : 'Besides, '}${describe(error)}.`, told: [error.told] })
+  const [advice] = harmless.flatMap(({ todo, ended }) => todo.filter(({ open }) => !open && !ended))
+  const todo = `${advice?.text.replace(/\.?$/, '. ') ?? ''}${isLogged ? addLogs : addToStatus}`
   const cited = (label: string, all: readonly Statement[]) =>
     all.length > 0 ? labelled(label, `${textOf(all)} ${cite(all.flatMap(({ told }) => told))}`) : []
   return [
-    labelled(
-      'What',
-      isWell
-        ? `Muster recognises nothing wrong with the cluster in ${where}.`
-        : `No incident of the cluster was recognised in ${where}.`,
-    ),
+    labelled('What', `${verdict} in ${where}.`),
     cited('State', state),
     cited('Note', note),
-    labelled(
-      'Do',
-      textOf([
-        ...advice.map(({ text }) => ({ text: text.replace(/\.?$/, '.') })),
-        { text: isLogged ? addLogs : addToStatus },
-      ]),
-    ),
+    labelled('Do', todo),
   ].flat()
 }
 
@@ -242,30 +195,27 @@ function countsOf(answers: readonly ReplayedAnswer[], isFurther: boolean, isVerb
 }
 
 function detailLines({ chain, replay, unknown }: ReplayedAnswer, cite: Cite): string[] {
+  const steps = chain.map(link => {
+    const places = cite(link.told).replace('(', link.inferred ? '(inferred; ' : '(')
+    return `  ${link.role.padEnd(8)}  ${timeOfLink(link).padEnd(8)}  ${link.text} ${places}`
+  })
+  if (replay?.result === 'missing') return [...steps, ...unknown.slice(-1).map(one => `  ${one}`)]
   const { heading, rows = [] } = (replay && replayText(replay)) ?? {}
-  return [
-    ...chain.map(({ role, text, told, inferred }) => {
-      const when = role === 'outage' ? '' : (/\d\d:\d\d:\d\d/.exec(told[0]?.time ?? '')?.[0] ?? '')
-      return `  ${role.padEnd(8)}  ${when.padEnd(8)}  ${text} ${cite(told).replace('(', inferred ? '(inferred; ' : '(')}`
-    }),
-    ...(heading === undefined
-      ? []
-      : [`  ${heading}`, ...rows.map(([label, text]) => `    ${label.padEnd(9)} ${text}`)]),
-    ...(replay?.result === 'missing' ? unknown.slice(-1).map(one => `  ${one}`) : []),
-  ]
+  return heading ? [...steps, `  ${heading}`, ...rows.map(([label, text]) => `    ${label.padEnd(9)} ${text}`)] : steps
 }
 
-function eventLines({ tellers, events }: Diagnosis, shown: Diagnosis['events']): string[] {
+function eventLines({ tellers, events }: Diagnosis, most: number): string[] {
+  const omitted = Math.max(0, events.length - most)
+  const shown = events.slice(omitted)
   if (shown.length === 0) return []
-  const names = tellers.flatMap(({ node, known, host }) =>
-    known && tellers.filter(one => one.host === host).length === 1 && host ? `${host} is node ${node}` : [],
+  const named = tellers.filter(
+    ({ known, host }) => known && host && tellers.filter(one => one.host === host).length === 1,
   )
+  const names = named.map(({ host, node }) => `${host} is node ${node}`)
   const width = Math.max(...shown.map(({ time }) => clockOf(time).length))
   return [
     `Timeline${names.length > 0 ? ` (${listed(names, 8)})` : ''}:`,
-    ...(events.length > shown.length
-      ? [`  ${events.length - shown.length} earlier events are omitted; --json has them.`]
-      : []),
+    ...(omitted > 0 ? [`  ${omitted} earlier events are omitted; --json has them.`] : []),
     ...shown.map(({ time, text }) => `  ${clockOf(time).padEnd(width)}  ${text}`),
   ]
 }
@@ -275,10 +225,9 @@ function citer(all: readonly string[]): Cite {
   const files = [...new Set(all)]
   let folder = files[0]?.replace(/[^/]*$/, '') ?? ''
   while (!files.every(file => file.startsWith(folder))) folder = folder.replace(/[^/]*\/$/, '')
+  const placeOf = ({ file, line }: Told) => (files.length > 1 ? `${file.slice(folder.length)}:${line}` : `${line}`)
   return told => {
-    const places = [
-      ...new Set(told.map(({ file, line }) => (files.length > 1 ? `${file.slice(folder.length)}:${line}` : `${line}`))),
-    ]
+    const places = [...new Set(told.map(placeOf))]
     const noun = files.length > 1 ? '' : places.length > 1 ? 'lines ' : 'line '
     return `(${noun}${places.slice(0, mostPlaces).join(', ')}${places.length > mostPlaces ? ', …' : ''})`
   }

@@ -22,18 +22,10 @@ export interface Rule {
   readonly relapses?: true
 }
 
-const fencingResults = [
-  'fenced',
-  'fence-received',
-  'fenced-alive',
-  'device-failed',
-  'no-device',
-  'fence-failed',
-  'fence-given-up',
-] as const
+const fencingSuccesses = ['fenced', 'fence-received', 'fenced-alive'] as const
+const fencingFailures = ['device-failed', 'no-device', 'fence-failed', 'fence-given-up'] as const
 const fencingSteps = ['fence-wanted', 'fence-requested', 'fence-delayed', 'fence-awaited', 'fence-written'] as const
 const isRingDaemon = ({ name = 'corosync' }: Fact) => /^(?:corosync|muster)$/i.test(name)
-const within = (span: number) => (fact: Fact, end: Fact) => fact.at - end.at <= span
 
 /** Whether the value of an attribute keeps resources from running, or the cluster from managing them. */
 function switchesOff({ name = '', value = '' }: Fact): boolean {
@@ -64,17 +56,14 @@ function reconnects({ name = '' }: Fact, seen: readonly Fact[]): boolean {
 
 /** DRBD and dlm log through the kernel. */
 function concernsCluster({ program, reason = '', explanation }: Fact): boolean {
-  return (
-    explanation !== undefined ||
-    isOfCluster(program) ||
-    (program === 'kernel' && /^(?:(?:block |d-con )?drbd|dlm:)/.test(reason))
-  )
+  const isOfModule = program === 'kernel' && /^(?:(?:block |d-con )?drbd|dlm:)/.test(reason)
+  return explanation !== undefined || isOfCluster(program) || isOfModule
 }
 
 /** The order of the rules is the rank of incidents with equal severity. */
 const rules = {
   fencing: {
-    bad: [...fencingResults, ...fencingSteps],
+    bad: [...fencingSuccesses, ...fencingFailures, ...fencingSteps],
     good: ['fenced'],
     pause: 20 * minute,
     // Several hosts log one fencing, and their clocks differ slightly.
@@ -122,7 +111,7 @@ const rules = {
     good: ['quorum-gained'],
     of: ['host'],
     pause: Infinity,
-    echoes: (fact, end) => fact.kind === 'inquorate' && within(5 * second)(fact, end),
+    echoes: (fact, end) => fact.kind === 'inquorate' && fact.at - end.at <= 5 * second,
   },
   unclean: { bad: ['unfenceable'], good: ['fenced', 'node-joined'], pause: Infinity },
   operation: {
@@ -134,7 +123,7 @@ const rules = {
     echoes: (fact, end, seen) =>
       seen.some(({ action, node }) => action === fact.action && node === fact.node) &&
       (fact.kind === 'failure-on-record' ||
-        (fact.host !== end.host && fact.host !== fact.node && within(3 * second)(fact, end))),
+        (fact.host !== end.host && fact.host !== fact.node && fact.at - end.at <= 3 * second)),
     pause: 5 * minute,
     relapses: true,
   },
@@ -169,8 +158,7 @@ const rules = {
   'sbd-disk': {
     bad: ['disk-unreadable', 'disks-lost', 'disk-slow'],
     good: ['servant-well'],
-    cures: ({ device }, seen) =>
-      device !== undefined && (seen.findLast(one => one.device)?.device ?? device) === device,
+    cures: ({ device }, seen) => !!device && (seen.findLast(one => one.device)?.device ?? device) === device,
   },
   servant: { bad: ['servant-late'], good: ['servant-well'], of: ['host', 'name'] },
   dlm: { bad: ['locks-merged', 'locks-blocked'] },
@@ -182,11 +170,7 @@ const rules = {
   link: { bad: ['link-down'], good: ['link-up'], of: ['host', 'node', 'name'], relapses: true },
   mtu: { bad: ['mtu-trouble'] },
   foreign: { bad: ['foreign-packets'] },
-  pmxcfs: {
-    bad: ['cannot-send', 'loop-slow'],
-    good: ['corosync-regained'],
-    cures: ({ program }) => program === 'pmxcfs',
-  },
+  pmxcfs: { bad: ['cannot-send', 'loop-slow'], good: ['corosync-regained'], cures: one => one.program === 'pmxcfs' },
   blocked: {
     bad: ['blocked', 'unplaceable'],
     good: ['operation-done', 'running'],
@@ -219,8 +203,7 @@ const rules = {
   clock: { bad: ['clock-behind'] },
   warning: {
     bad: ['warning', 'agent-warning'],
-    when: ({ kind, reason = '', explanation }) =>
-      kind === 'warning' || explanation !== undefined || complaint.test(reason),
+    when: ({ kind, reason = '', explanation }) => kind === 'warning' || !!explanation || complaint.test(reason),
     pause: minute,
   },
   'device-wait': { bad: ['device-awaited'], good: ['quorum-gained'], pause: minute },
