@@ -156,6 +156,7 @@ export function toolTroubles(
   const inactive = new Map(
     units.map(one => [`${one.name} ${one.host}`, `${one.isDisabled ? 'disabled and ' : ''}not running`]),
   )
+  const managed = managedServices(lines)
   return lines.flatMap(at => {
     const [, manager, node] = /^(master|lrm) (\S+) \(old timestamp/.exec(at.text) ?? []
     const unit = manager === 'lrm' ? 'pve-ha-lrm' : 'pve-ha-crm'
@@ -176,12 +177,23 @@ export function toolTroubles(
     const [pattern, severity, meaning, next, topic] = rows.find(([one]) => one.test(at.text)) ?? []
     if (!pattern || !severity || !meaning) return []
     const groups = pattern.exec(at.text) ?? []
+    const other = at.text.startsWith('service ') && managed.get(groups[1] ?? '')
+    if (other) {
+      const doubt = `${at.text.replace(pattern, meaning)} Another output shows it as ${other}: if that is the later one, this is over.`
+      return trouble('open', at, doubt, 'ha-manager status')
+    }
     const found = {
       ...trouble(severity, at, at.text.replace(pattern, meaning), next && filled(next, groups)),
       ...(topic && { topic }),
     }
     return next ? found : withMeaning(found, at.text)
   })
+}
+
+/** Returns the state of each service that an output of `ha-manager status` shows as managed. Its lines have no time. */
+function managedServices(lines: readonly Line[]): ReadonlyMap<string, string> {
+  const found = lines.map(({ text }) => /^service (\S+) \([\w.-]+, (started|starting|migrate|relocate)\)$/.exec(text))
+  return new Map(found.flatMap(one => (one?.[1] && one[2] ? [[one[1], one[2]]] : [])))
 }
 
 function filled(advice: string, groups: readonly string[]): string {

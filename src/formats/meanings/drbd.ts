@@ -262,7 +262,7 @@ export const drbdMeanings: Meanings = {
     ],
     [
       'fault',
-      /conn\( \w+ -> ProtocolError \)/,
+      /conn\( \w+ -> ProtocolError \)|error receiving P_(?:COMPRESSED_BITMAP|BITMAP|DATA|RS_DATA_REPLY)\b/,
       'DRBD dropped the connection because it received something that it could not accept, not because of a timeout. Usually that is a failed checksum, or a bug in DRBD.',
       "Read DRBD's lines just before on both nodes, and compare their versions.",
     ],
@@ -295,8 +295,14 @@ export const drbdMeanings: Meanings = {
       'Restore the connections to the peers, and compare `drbdadm status` on all nodes.',
     ],
     [
+      'possible',
+      /disk\( Failed -> Diskless \)/,
+      "DRBD detached its disk. It does that after an I/O error, and DRBD 8 also when it is detached or taken down on request. This node then works on a peer's copy, if it has one.",
+      'Unless that was requested, read the lines about that disk before; once it works again, run `drbdadm attach RESOURCE`.',
+    ],
+    [
       'fault',
-      /disk\( Failed -> Diskless \)|Local IO failed in \w+\. ?Detaching|local (?:READ|WRITE) IO error/,
+      /Local IO failed in \w+\. ?Detaching|local (?:READ|WRITE) IO error/,
       "The disk beneath DRBD returned an I/O error, after which DRBD by default detaches it. This node then works on a peer's copy, and without an up-to-date peer all I/O fails.",
       "Read the kernel's lines about that disk; once it works again, run `drbdadm attach RESOURCE`.",
     ],

@@ -46,7 +46,8 @@ function stillValid(present: readonly Fact[], past: readonly Fact[]): Fact[] {
 
 /**
  * Removes the copies of a line in other files and in overlapping excerpts, and retains the most detailed one. A resource can fail,
- * restart and fail again within a second, so equal results in one file are all retained unless they are adjacent.
+ * restart and fail again within a second, so equal results in one file are all retained unless they are adjacent. So are equal
+ * lines without a time of day, such as those of `dmesg`.
  */
 function withoutCopies(facts: readonly Fact[]): Fact[] {
   const counts = new Map<string, number>()
@@ -59,7 +60,8 @@ function withoutCopies(facts: readonly Fact[]): Fact[] {
       /^node-[jl]/.test(details.kind) || value,
     ])
     const source = `${key} ${told.file}`
-    if (source !== previous && details.kind.startsWith('operation-')) counts.set(source, (counts.get(source) ?? 0) + 1)
+    const mayRecur = details.kind.startsWith('operation-') || told.at === undefined
+    if (source !== previous && mayRecur) counts.set(source, (counts.get(source) ?? 0) + 1)
     previous = source
     return `${key} ${counts.get(source)}`
   })

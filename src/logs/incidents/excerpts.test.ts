@@ -87,3 +87,36 @@ test.each(['', '\t', '> '])(
     expect((await answersTo(log))[0]).toMatch(/^beta.example.org was fenced by gamma.example.org\./)
   },
 )
+
+const dmesg = (...messages) => messages.map((one, i) => `[  ${100 + 10 * i}.000000] drbd data ${one}`).join('\n')
+const [lost, connected] = ['beta: conn( Connected -> NetworkFailure )', 'beta: conn( Connecting -> Connected )']
+
+test.each([
+  [[lost, connected, lost], false],
+  [[connected, lost, connected], true],
+  [[lost, connected, lost, connected], true],
+  [[lost, connected, 'beta: error receiving P_COMPRESSED_BITMAP, e: -5 l: 7!'], false],
+])('the last of equal lines without a time of day decides whether a fault is over: %j', async (lines, ended) => {
+  expect((await diagnosed([dmesg(...lines)])).answers[0]).toMatchObject({ severity: 'fault', ended })
+})
+
+test.each(['Mi Jan  2', '三 1月  2', 'mer. janv.  2'])('the date %s of dmesg -T is read', async date => {
+  const line = `[${date} 10:00:00 2030] drbd data/0 drbd1: Split-Brain detected but unresolved, dropping connection!`
+  expect((await answersTo(line))[0]).toContain('found a split brain')
+})
+
+test('a detached disk of DRBD is blamed on an I/O error only if one is logged', async () => {
+  const detached = '00:01 kernel block drbd1: disk( Failed -> Diskless )'
+  expect((await diagnosed([journal(detached)])).answers).toMatchObject([
+    { severity: 'possible', text: expect.stringContaining('taken down on request') },
+  ])
+  const failed = `00:00 kernel block drbd1: Local IO failed in __req_mod. Detaching...\n${detached}`
+  expect((await answersTo(journal(failed)))[0]).toContain('returned an I/O error')
+})
+
+test('an error of a guest is not called present if another status shows it started', async () => {
+  const status = (file, state) => ({ file, text: `service vm:101 (alpha, ${state})\n` })
+  const severityOf = async (...statuses) => (await diagnosed([], { statuses })).answers[0].severity
+  expect(await severityOf(status('a', 'error'))).toBe('fault')
+  expect(await severityOf(status('a', 'error'), status('b', 'started'))).toBe('possible')
+})

@@ -27,6 +27,8 @@ export const kernel: Wordings = {
     ['card-up', /(?<name>[\w.-]{1,32}):? (?:NIC )?(?:Copper )?Link (?:is )?[Uu]p/],
     ['storage-error', /nfs: server (?<device>\S+) not responding/, { reason: 'no reply from its NFS server' }],
     ['peer-disconnected', drbd(/conn\( \w+ -> (?<reason>NetworkFailure|Timeout|BrokenPipe|ProtocolError) \)/, peer)],
+    // A packet of the replication that cannot be processed ends the connection.
+    ['peer-disconnected', drbd(/(?<reason>error receiving P_(?:COMPRESSED_BITMAP|BITMAP|DATA|RS_DATA_REPLY))\b/, peer)],
     // DRBD 8 compares the data in the state WFReportParams, and may still refuse the peer there.
     ['peer-connected', drbd(/conn\( (?:\w+ -> Connected|WFReportParams -> (?:WFBitMap|WFSync|Sync|PausedSync)\w+) \)/)],
     [
