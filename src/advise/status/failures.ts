@@ -78,7 +78,7 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
   const { task, node } = failure
   const { nodes, instances } = view
   if (view.isIdle) return { severity: 'error', effect: stopped }
-  if (instances.length === 0) return { severity: 'open', now: 'This output does not show whether it runs now.' }
+  if (instances.length === 0) return { severity: 'open', now: 'No recognised line shows whether it runs now.' }
   const ailing = own.find(one => isAiling(one) && (!one.set || one.nodes.length === 0 || one.nodes.includes(node)))
   if (ailing && ailing.nodes.length > 0 && !ailing.nodes.includes(node))
     return { severity: 'open', now: `It is shown as failed on ${some(ailing.nodes)} now.` }

@@ -156,7 +156,7 @@ export function toolTroubles(
   const inactive = new Map(
     units.map(one => [`${one.name} ${one.host}`, `${one.isDisabled ? 'disabled and ' : ''}not running`]),
   )
-  const managed = managedServices(lines)
+  const working = workingStates(lines)
   return lines.flatMap(at => {
     const [, manager, node] = /^(master|lrm) (\S+) \(old timestamp/.exec(at.text) ?? []
     const unit = manager === 'lrm' ? 'pve-ha-lrm' : 'pve-ha-crm'
@@ -177,7 +177,7 @@ export function toolTroubles(
     const [pattern, severity, meaning, next, topic] = rows.find(([one]) => one.test(at.text)) ?? []
     if (!pattern || !severity || !meaning) return []
     const groups = pattern.exec(at.text) ?? []
-    const other = at.text.startsWith('service ') && managed.get(groups[1] ?? '')
+    const other = severity !== 'note' && working.get(at.text.split(' ', 2).join(' '))
     if (other) {
       const doubt = `${at.text.replace(pattern, meaning)} Another output shows it as ${other}: if that is the later one, this is over.`
       return trouble('open', at, doubt, 'ha-manager status')
@@ -190,9 +190,10 @@ export function toolTroubles(
   })
 }
 
-/** Returns the state of each service that an output of `ha-manager status` shows as managed. Its lines have no time. */
-function managedServices(lines: readonly Line[]): ReadonlyMap<string, string> {
-  const found = lines.map(({ text }) => /^service (\S+) \([\w.-]+, (started|starting|migrate|relocate)\)$/.exec(text))
+/** Returns the state of each service or manager that `ha-manager status` shows as working. Such outputs cannot be put in order. */
+function workingStates(lines: readonly Line[]): ReadonlyMap<string, string> {
+  const working = /^((?:service|lrm) \S+) \((?:[\w.-]+, )?(started|starting|migrate|relocate|active|idle)[,)]/
+  const found = lines.map(({ text }) => working.exec(text))
   return new Map(found.flatMap(one => (one?.[1] && one[2] ? [[one[1], one[2]]] : [])))
 }
 

@@ -138,11 +138,19 @@ export function viewsOf(lines: readonly (Line & { readonly indent: number })[]):
 export function presentViews(views: readonly View[]): readonly View[] {
   const shown = views.filter(one => one.nodes.size + one.instances.length + one.failures.length > 0)
   const last = [...new Map([...views, ...shown].map(one => [one.lines[0]?.file, one])).values()]
-  const outdates = (later: View, { coordinator, updated = Infinity }: View) =>
+  const outdates = (later: View, earlier: View) =>
     later.instances.length > 0 &&
-    later.coordinator?.name === coordinator?.name &&
-    (later.updated ?? 0) > updated + sameTime
+    later.coordinator?.name === earlier.coordinator?.name &&
+    (later.updated ?? 0) > (earlier.updated ?? Infinity) + (showsRecovery(later, earlier) ? 0 : sameTime)
   return last.filter(one => !last.some(other => outdates(other, one)))
+}
+
+/** Whether a view lists all that an earlier one does, and no longer has its failed instances. Other options cannot explain that. */
+function showsRecovery(later: View, earlier: View): boolean {
+  const hasFailed = ({ instances }: View) => instances.some(({ words }) => words.includes('FAILED'))
+  if (!hasFailed(earlier) || hasFailed(later) || later.failures.length < earlier.failures.length) return false
+  const listed = new Set(later.instances.map(({ resource }) => resource))
+  return later.nodes.size >= earlier.nodes.size && earlier.instances.every(({ resource }) => listed.has(resource))
 }
 
 /** The outputs of one report, which differ in their options, are taken within this many milliseconds. */

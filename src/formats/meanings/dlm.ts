@@ -58,6 +58,12 @@ export const kernelLockMeanings: Meanings = {
   programs: /^kernel$/,
   messages: [
     [
+      'fault',
+      /dlm: (\S+): no userland control daemon, stopping lockspace/,
+      'dlm_controld ended while the lockspace $1 was in use, as when corosync dies or is stopped under it. The kernel has stopped the lockspace, so what uses it hangs.',
+      'Reboot or fence this node, and find out why corosync or dlm_controld ended.',
+    ],
+    [
       'possible',
       /dlm: closing connection to node (\d+)/,
       'Node $1 has left the membership of corosync as this host sees it, unless dlm itself is stopping here. This follows a clean stop as well as a failure, and is not its cause.',

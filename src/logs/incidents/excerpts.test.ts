@@ -120,3 +120,26 @@ test('an error of a guest is not called present if another status shows it start
   expect(await severityOf(status('a', 'error'))).toBe('fault')
   expect(await severityOf(status('a', 'error'), status('b', 'started'))).toBe('possible')
 })
+
+test('a manager is not called dead if another status shows it active', async () => {
+  const statuses = ['old timestamp - dead?', 'active'].map((state, i) => ({
+    file: `${i}`,
+    text: `lrm alpha (${state})\n`,
+  }))
+  expect((await diagnosed([], { statuses })).answers).toMatchObject([{ severity: 'possible' }])
+})
+
+test('a status of seconds later shows that an instance has recovered, and an earlier one does not', async () => {
+  const status = (second, state) => ({
+    file: `${second}`,
+    text: `Last updated: Wed Jan  2 10:00:${second} 2030
+Current DC: alpha - partition with quorum
+Online: [ alpha beta ]
+ web (ocf::heartbeat:apache): ${state} alpha
+`,
+  })
+  const hasFault = async (...statuses) =>
+    (await diagnosed([], { statuses })).answers.some(one => one.severity === 'fault')
+  expect(await hasFault(status(10, 'FAILED'), status(20, 'Started'))).toBe(false)
+  expect(await hasFault(status(20, 'FAILED'), status(10, 'Started'))).toBe(true)
+})
