@@ -52,7 +52,7 @@ const ofMuster = /^\d{4}-\d\d-\d\dT[\d:.]{12}Z (?<host>(?:node|satellite) \d+): 
 /** The journal gets no time from Muster, except from release 0.1.0. */
 const ofMusterUnit = /^(?:\d{4}-\d\d-\d\dT[\d:.]{12}Z )?(?:node|satellite) (\d+): /
 
-/** The output of `dmesg` has the seconds since the boot, or with `-T` a date in any language. DRBD's lines are known without them. */
+/** The output of `dmesg` has the seconds since the boot, or with `-T` a date, whose names may be translated. DRBD's lines are known without them. */
 const ofKernel = new RegExp(
   String.raw`^[>\s\d:-]{0,32}(?:[a-z]{3,7} )?\[(?: *\d+\.\d{6}|\S{1,5} +\S{1,5} +\d+ [\d:]{8} \d{4})\] |^\[[^\]]{8,40}\] kernel: |${untimed}(?=(?:block )?drbd\d+: |(?:drbd|d-con) \S+(?: \S+){0,2}: |EXT4-fs |XFS \(|\w{2,12} [\da-f]{4}:[\da-f]{2}:[\da-f]{2}\.\d )`,
 )
