@@ -11,3 +11,7 @@ export interface Statement {
   readonly text: string
   readonly told: readonly Told[]
 }
+
+export function placeOf({ file, line }: Told): string {
+  return `${file}:${line}`
+}

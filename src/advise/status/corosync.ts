@@ -23,13 +23,22 @@ function lastOfEachNode(all: readonly Output[]): Output[] {
   return [...new Map(all.map(one => [keyOf(one), one])).values()]
 }
 
-/** Finds a member with a loopback address in the output of corosync-cmapctl or corosync-objctl. */
+const loopbackMember = /^runtime\.\S{0,40}members\.\d+\.ip.{0,20}= ?r\(0\) ip\((127\.[\d.]+)\)/
+const loopbackLink = /^(?:addr|id) ?= (127\.[\d.]+|::1$)/
+
+/**
+ * Finds a loopback address in the output of corosync-cfgtool, corosync-cmapctl or corosync-objctl. A link on it is a fault only if
+ * a status misses other nodes, since a test cluster may run on one machine.
+ */
 export function loopbackTroubles(lines: readonly Line[]): readonly Trouble[] {
+  const links = new Set(lastOfEachNode(outputs(lines, /^Local node ID \d/)).flat())
+  const missesNodes = lines.some(({ text }) => /WITHOUT quorum|UNCLEAN \(offline|^OFFLINE: |^Quorate: No/.test(text))
   return lines.flatMap(at => {
-    const [, address] = /^runtime\.\S{0,40}members\.\d+\.ip.{0,20}= ?r\(0\) ip\((127\.[\d.]+)\)/.exec(at.text) ?? []
+    const [, address] = (links.has(at) && loopbackLink.exec(at.text)) || loopbackMember.exec(at.text) || []
+    const severity = missesNodes || at.text.startsWith('runtime') ? 'error' : 'open'
     const meaning = `corosync is bound to the loopback address ${address}, which no other node can reach. Usually the name of the node resolves to that address, or no interface matched bindnetaddr when corosync started.`
     return address
-      ? trouble('error', at, meaning, 'correct /etc/hosts, ring0_addr or bindnetaddr, and restart corosync')
+      ? trouble(severity, at, meaning, 'correct /etc/hosts, ring0_addr or bindnetaddr, and restart corosync')
       : []
   })
 }
@@ -99,15 +108,6 @@ function ofLinks(lines: Output): readonly Trouble[] {
     else if (/^status ?= [0-7nd]+$/.test(at.text)) found.push(ofBriefStatus(at, link))
     else if (/^status ?= /.test(at.text))
       found.push(trouble('open', at, `The state of link ${link} is not understood.`, 'corosync-cfgtool -s, without -b'))
-    if (/^(?:addr|id) ?= (?:127\.|::1$)/.test(at.text))
-      found.push(
-        trouble(
-          'open',
-          at,
-          `Link ${link} is bound to loopback, which other machines cannot reach.`,
-          'see what ring0_addr resolves to',
-        ),
-      )
     if (node === self && /enabled: ?0/.test(state))
       found.push(trouble('note', at, `"enabled:0" in the row of node ${node} is no fault: that is this node itself.`))
   }

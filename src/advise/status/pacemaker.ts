@@ -220,13 +220,16 @@ function uncleanTrouble(name: string, at: Line, isOnline: boolean, wasTried: boo
     bySsh && !isOnline
       ? 'because ssh cannot fence a node that does not answer'
       : 'because no device lists it under that name, or the device is out of reach'
+  const isOnlyPending = wasTried && !view.lines.some(({ text }) => text.includes(` of ${name} failed`))
   const obstacle = hasNoDevice
     ? 'No fence device is listed.'
-    : wasTried
-      ? `Its fencing was tried, and has not succeeded, usually ${usually}.`
-      : view.coordinator?.quorate === false
-        ? 'Without quorum the cluster by default does not fence it.'
-        : `If it stays unclean, its fencing is probably failing, usually ${usually}.`
+    : isOnlyPending
+      ? 'Its fencing is in progress. If that lasts beyond any configured delay, the device usually does not answer.'
+      : wasTried
+        ? `Its fencing was tried, and has not succeeded, usually ${usually}.`
+        : view.coordinator?.quorate === false
+          ? 'Without quorum the cluster by default does not fence it.'
+          : `If it stays unclean, its fencing is probably failing, usually ${usually}.`
   const word = shellWord(name)
   const look = hasNoDevice
     ? 'configure a fence device'

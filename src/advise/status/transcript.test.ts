@@ -66,3 +66,32 @@ test('of two statuses in one file, that with the later time is the present one',
   expect(said(status(8, 'FAILED'), status(1, 'Started'))).toEqual([expect.stringMatching(/^error: web has failed/)])
   expect(said(status(8, 'Started'), status(1, 'FAILED'))).toEqual([])
 })
+
+test('a cluster that a command has stopped on that host is no fault', () => {
+  const status = ['[root@alpha ~]# pcs status', 'Error: cluster is not currently running on this node']
+  expect(said('[root@alpha ~]# pcs cluster stop', ...status)).toEqual([
+    expect.stringMatching(/^note: .*The command in line 1 has stopped it\.$/),
+  ])
+  expect(said('[root@alpha ~]# pcs cluster stop beta', ...status)).toEqual([expect.stringMatching(/^error: /)])
+  expect(said('[root@alpha ~]# pcs cluster stop', '[root@alpha ~]# pcs cluster start', ...status)).toEqual([
+    expect.stringMatching(/^error: /),
+  ])
+})
+
+test('a standby is past once the node is listed as online, and doubtful after a command that ends it', () => {
+  const standby = [...unclean.slice(0, 2), 'Node beta: standby', '[root@alpha ~]# pcs node unstandby beta']
+  expect(said(...standby)).toEqual([expect.stringMatching(/^note: beta is in standby.*may have changed that\.$/)])
+  const nodes = ['[root@alpha ~]# pcs status nodes', 'Pacemaker Nodes:', ' Online: alpha beta', ' Standby:']
+  expect(said(...standby, ...nodes)).toEqual([expect.stringMatching(/^note: beta is in standby.*That is past/)])
+})
+
+test('a fencing that is only pending is not said to have failed', () => {
+  const pending = ['Pending Fencing Actions:', '  * reboot of beta pending: client=pacemaker-controld.1, origin=alpha']
+  expect(said(...unclean, ...pending)[0]).toMatch(/^error: beta is unclean.*Its fencing is in progress\./)
+})
+
+test('a link on loopback is an error only if a status misses other nodes', () => {
+  const ring = ['[root@alpha ~]# corosync-cfgtool -s', 'Local node ID 1', 'RING ID 0', '\tid\t= 127.0.0.1']
+  expect(said(...ring)).toEqual([expect.stringMatching(/^open: corosync is bound to the loopback/)])
+  expect(said(...unclean, ...ring)[0]).toMatch(/^error: corosync is bound to the loopback/)
+})

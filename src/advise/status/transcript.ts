@@ -1,5 +1,5 @@
 import { isMessage } from './messages.ts'
-import type { StatusText, Trouble } from './trouble.ts'
+import { inactive, type StatusText, type Trouble, trouble } from './trouble.ts'
 
 // A file may be the transcript of a shell, with outputs from before and after a repair.
 
@@ -18,15 +18,23 @@ export function commandIn(line: string): Command | undefined {
   return command === undefined ? undefined : { host, command: command.replace(/^sudo /, '').trim() }
 }
 
+const starts = /\b(?:(?:pcs|crm) cluster start|systemctl (?:re)?start (?:corosync|pacemaker|pve-)|pvecm e(?:xpected)? )/
+const isDown = /^(?:Pacemaker|corosync) does not run on this node/
+
 /** Each of these commands may end the problems that match its second pattern. */
 const repairs: readonly (readonly [command: RegExp, problem: RegExp])[] = [
   [
-    /\b(?:(?:pcs|crm) cluster start|systemctl (?:re)?start (?:corosync|pacemaker|pve-)|pvecm e(?:xpected)? )/,
+    starts,
     /^No quorum|has no quorum|not ready - no quorum|^No DC|^Quorate, but|^The unit |^(?:Pacemaker|corosync) does not run/,
   ],
   [/\bdrbdadm .*\b(?:connect|attach|adjust)\b/, /^(?:The \w+ of )?DRBD /],
   [/\b(?:pcs stonith confirm|stonith_admin .*(?:--confirm|-C\b)|dlm_tool fence_ack)/, / is unclean|waits for fencing/],
   [/\bpcs property set stonith-enabled/, /^Fencing is enabled and/],
+  [/\b(?:pcs (?:node|cluster) unstandby|crm node online)\b/, / is in standby\./],
+  [/\b(?:pcs node unmaintenance|crm node ready)\b/, / is in maintenance\./],
+  [/\bmaintenance-mode="?false|\bcrm maintenance off/, /^Resource management is disabled|^Not managed/],
+  [/\b(?:pcs|crm) resource manage /, /^Not managed/],
+  [/\b(?:pcs resource enable|crm resource start) /, /^Disabled, and/],
 ]
 const cleanup = /\b(?:(?:pcs|crm) (?:resource|stonith) (?:cleanup|refresh)|crm_resource (?:--cleanup|-C))\b(.*)/
 
@@ -34,6 +42,22 @@ function mayRepair(command: string, { meaning, resource }: Trouble): boolean {
   const names = cleanup.exec(command)?.[1]?.trim()
   if (names !== undefined) return resource !== undefined && (names === '' || names.split(/[\s=]+/).includes(resource))
   return repairs.some(([ofCommand, ofProblem]) => ofCommand.test(command) && ofProblem.test(meaning))
+}
+
+/** Finds the command that has stopped the cluster on the host of a run, unless a later one may have started it. */
+function stopAmong(earlier: readonly Run[], { host }: Run): Run | undefined {
+  const last = earlier.findLast(({ command }) => starts.test(command) || /\bcluster stop\b|\breboot\b/.test(command))
+  const [found, named = ''] = /^(?:pcs|crm) cluster stop\b(.*)/.exec(last?.command ?? '') ?? []
+  const nodes = named.split(' ').filter(word => word !== '' && !word.startsWith('-'))
+  const isOfHost = named.includes('--all') || (nodes.length > 0 ? nodes.includes(host ?? '') : last?.host === host)
+  return found && isOfHost && !last?.text.includes('Error') ? last : undefined
+}
+
+/** Whether `pcs status nodes` shows the end of a standby or maintenance. */
+function listsOnline({ command, text }: Run, { meaning }: Trouble): boolean {
+  const [, node] = /^(\S+) is in (?:standby|maintenance)\./.exec(meaning) ?? []
+  const [, online = ''] = (node && command === 'pcs status nodes' && /^[> ]{0,12}Online:(.*)/m.exec(text)) || []
+  return node !== undefined && online.trim().split(' ').includes(node)
 }
 
 const mostCommands = 200
@@ -59,9 +83,22 @@ export function withLaterCommands(
     return checked.get(run) ?? false
   }
   return problems.map(problem => {
-    const runs = (problem.severity !== 'note' && transcripts.get(problem.file)) || []
+    const isNote = problem.severity === 'note'
+    const runs = ((!isNote || problem.topic === 'inactive') && transcripts.get(problem.file)) || []
     const index = runs.findLastIndex(({ line }) => line < problem.line)
     const [own, later] = [runs[index], runs.slice(index + 1)]
+    const stop = own && isDown.test(problem.meaning) && stopAmong(runs.slice(0, index), own)
+    if (stop && !later.some(({ command }) => starts.test(command))) {
+      const meaning = `${problem.meaning.replace(/\. .*/, '.')} The command in line ${stop.line} has stopped it.`
+      return inactive(problem, meaning, 'once it is to run again, start the cluster there')
+    }
+    const online = later.find(one => listsOnline(one, problem))
+    if (online)
+      return trouble(
+        'note',
+        problem,
+        `${problem.meaning} That is past: the command in line ${online.line} lists it as online.`,
+      )
     const rerun = own && later.findLast(one => repeats(one, own, problem))
     if (rerun && isClean(rerun)) {
       const { next, topic, resource, ...past } = problem
@@ -70,7 +107,7 @@ export function withLaterCommands(
     }
     const change = !rerun && later.find(({ command }) => mayRepair(command, problem))
     const doubt = change && `${problem.meaning} The command in line ${change.line} may have changed that.`
-    return doubt ? { ...problem, severity: 'open', meaning: doubt } : problem
+    return doubt ? { ...problem, severity: isNote ? 'note' : 'open', meaning: doubt } : problem
   })
 }
 

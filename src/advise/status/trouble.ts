@@ -37,7 +37,9 @@ export interface Line {
   readonly text: string
 }
 
-export function trouble(severity: Trouble['severity'], { file, line }: Line, meaning: string, next?: string): Trouble {
+export type Place = Pick<Line, 'file' | 'line'>
+
+export function trouble(severity: Trouble['severity'], { file, line }: Place, meaning: string, next?: string): Trouble {
   return { severity, file, line, meaning, ...(next !== undefined && { next }) }
 }
 
@@ -46,7 +48,7 @@ export function about(topic: Topic, problem: Trouble): Trouble {
 }
 
 /** Returns a note on something that is switched off. */
-export function inactive(at: Line, meaning: string, next?: string): Trouble {
+export function inactive(at: Place, meaning: string, next?: string): Trouble {
   return about('inactive', trouble('note', at, meaning, next))
 }
 

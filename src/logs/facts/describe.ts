@@ -178,6 +178,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
     `no site won an election for ticket ${e.name}, which needs a majority of sites and arbitrators`,
   'ticket-delayed': e => `the grant of ticket ${e.name} was delayed, since not all sites had answered`,
   'storage-error': e => `the storage ${e.device} of ${e.node} had ${e.reason}`,
+  'storage-restored': e => `the storage ${e.device} of ${e.node} ${e.reason}`,
   'task-hung': e => `${e.name} on ${e.node} hung in the kernel for more than ${spanOf(e)}`,
   banned: e => `${thresholdOf(e)} on ${e.node}`,
   'active-twice': e => `${e.resource} may be active on ${e.count} nodes`,

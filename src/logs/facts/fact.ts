@@ -70,7 +70,7 @@ type ArbitrationKind =
   | ('client-refused' | 'ticket-withdrawn' | 'ticket-twice' | 'ticket-undecided' | 'ticket-delayed' | 'qnetd-reached')
 type HostKind =
   | ('load' | 'card-down' | 'card-up' | 'out-of-memory' | 'lockup' | 'panic' | 'storage-error' | 'task-hung')
-  | ('boot' | 'host-shutdown' | 'zeros' | 'clock-behind' | 'clock-stepped')
+  | ('boot' | 'host-shutdown' | 'zeros' | 'clock-behind' | 'clock-stepped' | 'storage-restored')
 
 /** These describe the input rather than the cluster, and are in no timeline. `dropped` stands for older facts of the kind `name`. */
 const markers = ['node-id', 'agent-type', 'last-line', 'gap', 'dropped'] as const

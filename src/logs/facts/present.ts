@@ -5,8 +5,9 @@ import { connectionsIn } from '../../advise/status/qdevice.ts'
 import { splitIn } from '../../advise/status/split.ts'
 import { statusLinesOf, troublesIn } from '../../advise/status/status.ts'
 import { withLaterCommands } from '../../advise/status/transcript.ts'
-import type { StatusText, Trouble } from '../../advise/status/trouble.ts'
+import type { Place, StatusText, Trouble } from '../../advise/status/trouble.ts'
 import { isAiling, isStopped, latestView, presentViews, type View, viewsOf } from '../../advise/status/view.ts'
+import { placeOf } from '../told.ts'
 import type { Fact, Stated } from './fact.ts'
 
 /** The settings that switch a reaction of the cluster off, in the syntax of the CIB, pcs and crmsh. */
@@ -23,9 +24,9 @@ export function statusFacts(texts: readonly StatusText[]): Fact[] {
   })
   const shown = withDoubt(troublesIn(texts), texts, viewsOf(lines))
   const places = new Set(
-    shown.flatMap(one => (one.severity === 'note' && !one.resource ? [] : `${one.file}:${one.line}`)),
+    shown.flatMap(one => (one.severity === 'note' && !one.resource && one.topic !== 'inactive' ? [] : placeOf(one))),
   )
-  const inOutputs = messageTroubles(lines.filter(({ file, line }) => !places.has(`${file}:${line}`)))
+  const inOutputs = messageTroubles(lines.filter(one => !places.has(placeOf(one))))
   const messages = withLaterCommands(inOutputs, texts, run => messageTroubles(statusLinesOf(run)))
   const problems = [...shown, ...messages].map(one => fact(one, reported(one)))
   // In a split, the status of one side says nothing of a node's return.
@@ -113,8 +114,6 @@ function reported({ meaning, severity, next, resource, time, topic }: Trouble): 
     ...(topic && { topic }),
   }
 }
-
-type Place = Pick<Fact['told'], 'file' | 'line'>
 
 function presentFact(program: 'status' | 'configuration', { file, line }: Place, stated: Stated): Fact {
   return {

@@ -4,6 +4,7 @@ import { millisecondsOf, timeIn } from '../../formats/log-times.ts'
 import { programLine } from '../../formats/program-line.ts'
 import type { LoggedLine } from '../lines.ts'
 import { type Fact, type Stated, unnamedHost, unnamedProgram } from './fact.ts'
+import { kernelHosts } from './kernel-hosts.ts'
 import { corosyncFactIn, factIn, utf8 } from './match.ts'
 import { wholeMessages } from './messages.ts'
 import { ringAssembler } from './rings.ts'
@@ -26,6 +27,7 @@ export const linesAfterReset = 20
 /** Turns the lines of one file into facts, in bounded memory. */
 export function factReader(file: string): { readonly hear: (line: LoggedLine) => void; readonly all: () => FileFacts } {
   const store = factStore()
+  const dmesg = kernelHosts()
   const rings = new Map<string, { readonly assemble: ReturnType<typeof ringAssembler>; fact?: Fact }>()
   /** The hosts whose id, and the agents whose type, has been noted. */
   const identified = new Set<string>()
@@ -47,8 +49,9 @@ export function factReader(file: string): { readonly hear: (line: LoggedLine) =>
   function hear({ text, number, found, gap }: LoggedLine): void {
     const line = found || text === '' ? undefined : (programLine(text) ?? unnamedLine(text))
     const before = last
+    if (!found && !line) dmesg.other(text)
     if (found || line) {
-      const host = (found ?? line)?.host ?? unnamedHost
+      const host = (found ?? line)?.host ?? (line?.program === 'kernel' ? dmesg.hostOf(text, number) : unnamedHost)
       last = { text, line: number, host, program: line?.program ?? 'corosync' }
       if (mark) Object.assign(mark, { span: `${Math.max(0, placed({ kind: 'boot' }, last).at - mark.at) || 0}ms` })
       mark = undefined

@@ -1,14 +1,22 @@
 import { groupedBy } from '../grouped.ts'
 import { type Fact, minute } from './fact.ts'
 
-// Which lines of DRBD and dlm end which trouble. Both have several resources and peers on one host.
+// Which lines of DRBD, dlm and the storage end which trouble. One host has several resources, peers and devices.
 
 /** The handshakes of this many resources may overlap. */
 const mostHandshakes = 32
 
 /** Prepares the facts of DRBD and dlm, which are in time order, so that each end meets only its own trouble. */
 export function withStorageEnds(facts: readonly Fact[]): Fact[] {
-  return withLastingLosses(withResourcesOfHandshakes(withoutOtherFencings(facts)))
+  const restored = withoutPartialRestorations(facts.flatMap(withEndOfResync))
+  return withLastingLosses(withResourcesOfHandshakes(withoutOtherFencings(restored)))
+}
+
+export const upToDate = 'was attached and UpToDate again'
+
+function withEndOfResync(fact: Fact): Fact | Fact[] {
+  const isEnd = fact.kind === 'peer-connected' && fact.reason === 'UpToDate' && fact.name
+  return isEnd ? [fact, { ...fact, kind: 'storage-restored', device: isEnd, reason: upToDate }] : fact
 }
 
 /** Of the connections that were lost in one period, the first is the one that its incident names. */
@@ -25,6 +33,31 @@ function restores(connection: Fact, loss: Fact | undefined): boolean {
 
 function isDevice(name = ''): boolean {
   return /^drbd\d/.test(name)
+}
+
+/** Whether DRBD has logged a known fault after which it closes a connection for good. */
+export function isRefusalOfDrbd({ program, reason = '', explanation }: Fact): boolean {
+  const closes =
+    /drbd.*(?:bind before \w+ failed|listen failed|[Ii]ncompatible|[Aa]uthenticat|[Dd]iscarding network conf|peer's dis|aborting|To resolve this)/
+  return program === 'kernel' && explanation?.severity === 'fault' && closes.test(reason)
+}
+
+/** Returns a test of whether a fact is about the same device as this one. */
+export function isOn({ device }: Fact): (other: Fact) => boolean {
+  return other => other.device === device
+}
+
+/** The trouble with the storage of a host ends only when its last failed device is back. Plain I/O errors accompany such a failure. */
+function withoutPartialRestorations(facts: readonly Fact[]): Fact[] {
+  const troubles = new Map<string, { readonly devices: Set<string | undefined>; readonly at: number }>()
+  return facts.filter(({ kind, host, device, reason, at }) => {
+    const known = troubles.get(host)
+    if (kind === 'storage-restored') return known?.devices.delete(device) === true && known.devices.size === 0
+    if (kind !== 'storage-error' || (reason === 'I/O errors' && !device?.startsWith('drbd'))) return true
+    const devices = known && at - known.at <= 10 * minute ? known.devices : new Set<string | undefined>()
+    troubles.set(host, { devices: devices.add(device), at })
+    return true
+  })
 }
 
 /** A fencing ends a wait of dlm only if that is for a fencing, and no other node's has failed. */

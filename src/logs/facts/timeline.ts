@@ -3,7 +3,7 @@ import { clockFor, offsetsOf } from './clock.ts'
 import { completed } from './complete.ts'
 import { type Fact, isMarker, minute, second } from './fact.ts'
 import { named } from './names.ts'
-import { withoutLocalhost } from './writers.ts'
+import { withoutNamesakes } from './writers.ts'
 
 /** The facts of all inputs in one order, with one name for each node and one clock. */
 export interface Timeline {
@@ -17,7 +17,7 @@ export interface Timeline {
 /** Merges the facts of logs. `present` has those of statuses and configurations, which are placed after all others. */
 export function timelineOf(logged: readonly Fact[], present: readonly Fact[]): Timeline {
   const clock = clockFor(logged.map(({ told }) => told))
-  const { facts, ids } = named([...present, ...withoutLocalhost(logged)].map(one => ({ ...one, at: clock(one.at) })))
+  const { facts, ids } = named([...present, ...withoutNamesakes(logged)].map(one => ({ ...one, at: clock(one.at) })))
   const offsets = offsetsOf(facts)
   for (const fact of facts) fact.at -= offsets.get(fact.host) ?? 0
   const past = completed(inOrder(withoutCopies(facts.slice(present.length))), ids)

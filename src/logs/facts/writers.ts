@@ -1,6 +1,8 @@
 import type { NodeId } from '../../core/machine.ts'
 import { commonFolder } from '../../report/lanes.ts'
-import { type Fact, unnamedHost, unnamedProgram } from './fact.ts'
+import { groupedBy } from '../grouped.ts'
+import { describe } from './describe.ts'
+import { type Fact, isMarker, second, unnamedHost, unnamedProgram } from './fact.ts'
 
 /** What the survey has found out about the node whose corosync wrote lines of one file under one host name. */
 export interface Writer {
@@ -20,7 +22,7 @@ export function withWriters(facts: readonly Fact[], writers: readonly Writer[]):
   const [only, another] = new Set(facts.map(({ host }) => host).filter(host => host !== unnamedHost))
   const names = new Map(own.map(one => [one.host ?? unnamedHost, nameOf(one, writers)]))
   // Agents write to pacemaker.log without a host, and a poster may remove it from some lines.
-  if (only && !another) names.set(unnamedHost, names.get(only) ?? only)
+  if (only && !another && !only.startsWith('the node of ')) names.set(unnamedHost, names.get(only) ?? only)
   const renamed = facts.map(one => {
     // A line without a program may have a host in a form that is not known.
     const host = one.program === unnamedProgram ? one.host : (names.get(one.host) ?? one.host)
@@ -56,16 +58,54 @@ function nameOf(writer: Writer, all: readonly Writer[]): string {
   return id !== undefined ? `node ${id}` : namesakes.length > 0 ? `the node of ${file}` : unnamedHost
 }
 
-/** Files of one name in different folders are of different nodes, even if each calls itself `localhost`. */
-export function withoutLocalhost(facts: readonly Fact[]): readonly Fact[] {
+const mostCompared = 64
+
+/** Names the hosts that call themselves `localhost`, or whose kernel names none, after their files, if those are of different nodes. */
+export function withoutNamesakes(facts: readonly Fact[]): readonly Fact[] {
   const isLocal = ({ host }: Fact) => /^localhost(?:\.|$)/.test(host)
-  const files = [...new Set(facts.filter(isLocal).map(({ told }) => told.file))]
-  if (new Set(files.map(file => file.replace(/.*\//, ''))).size === files.length) return facts
+  const isOfDmesg = ({ host, program }: Fact) => host === unnamedHost && program === 'kernel'
+  return namedAfterFiles(namedAfterFiles(facts, isLocal), isOfDmesg)
+}
+
+function namedAfterFiles(facts: readonly Fact[], isAnonymous: (fact: Fact) => boolean): readonly Fact[] {
+  const byFile = groupedBy(facts.filter(isAnonymous), ({ told }) => told.file)
+  const files = [...byFile.keys()]
+  const hasFolders = new Set(files.map(file => file.replace(/.*\//, ''))).size < files.length
+  const logs = hasFolders ? [] : [...byFile.values()].slice(0, mostCompared).map(summaryOf)
+  if (!hasFolders && !logs.some((one, i) => logs.slice(i + 1).some(other => areOfTwoHosts(one, other)))) return facts
   const common = commonFolder(files)
   return facts.map(one => {
-    if (!isLocal(one)) return one
+    if (!isAnonymous(one)) return one
     // The first folder in which the paths differ is that of the node.
     const host = `the node of ${one.told.file.slice(common.length).replace(/\/.*/, '')}`
     return { ...one, host, node: one.node === one.host ? host : one.node }
   })
+}
+
+/** The facts of a file without their times, and the span of time in which each program wrote to it. */
+interface Summary {
+  readonly said: ReadonlySet<string>
+  readonly spans: ReadonlyMap<string, readonly [from: number, until: number]>
+}
+
+function summaryOf(facts: readonly Fact[]): Summary {
+  const stated = facts.filter(one => !isMarker(one))
+  const said = new Set(
+    stated.map(one => `${one.told.time === undefined || Math.floor(one.at / second)} ${describe(one)}`),
+  )
+  const writers = new Set(stated.map(({ program }) => program))
+  const spans = [...groupedBy(facts, ({ program }) => program)].flatMap(([program, all]) => {
+    const times = all.flatMap(({ told }) => told.at ?? []).sort((a, b) => a - b)
+    return writers.has(program) ? [[program, [times[0] ?? -Infinity, times.at(-1) ?? Infinity]] as const] : []
+  })
+  return { said, spans: new Map(spans) }
+}
+
+/** Two logs of one host have common lines where they cover the same program and time. */
+function areOfTwoHosts(a: Summary, b: Summary): boolean {
+  const overlap = [...a.spans].some(([program, [from, until]]) => {
+    const other = b.spans.get(program)
+    return other !== undefined && from < other[1] && other[0] < until
+  })
+  return overlap && ![...a.said].some(one => b.said.has(one))
 }

@@ -17,7 +17,7 @@ export interface Link extends Statement {
 const roles: readonly (readonly [Link['role'], RegExp])[] = [
   ['decision', /^(?:planned|fence-wanted|input-saved|banned|barred|given-up|blocked|unplaceable|unfenceable)$/],
   ['fencing', /^(?:fence(?!-agent)|device-failed|no-device|self-reset|watchdog-expired)/],
-  ['recovery', /^(?:operation-done|running|node-joined|quorum-gained|started|daemon-started|ticket-granted)$/],
+  ['recovery', /^(?:operation-done|running|node-joined|quorum-gained|(?:daemon-)?started|\w+-(?:granted|restored))$/],
 ]
 const ofEffects = /^(?:plan|ban|blocked|quorum|reset|reboot|lock|watchdog)$/
 const mostOfRole = 8

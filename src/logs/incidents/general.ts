@@ -49,8 +49,8 @@ export function outcomeOf(period: Period, cure = 'an end to it'): Claim {
   const { aspect, first, last, end } = period
   if (end) return say`${overSince(end, first)} ${end}.`
   if (aspect === 'stall') return claim(`${overSince(last, first)} a pause is logged when it has ended.`, last)
-  if (aspects[aspect].good) return unended(period, cure)
+  if (aspects[aspect].good && aspect !== 'storage') return unended(period, cure)
   const when = timed('at', { told: last.repeats?.last ?? last.told })
   const lastLogged = when ? `It was last logged${when}` : 'No time of day is logged for it'
-  return claim(`${lastLogged}. Muster knows no message that marks its end.`, last)
+  return claim(`${lastLogged}. No recognised line marks its end.`, last)
 }

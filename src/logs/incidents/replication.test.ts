@@ -69,3 +69,30 @@ test('a fencing ends the wait of dlm', async () => {
   ]
   expect(await firstAnswer(...lines)).toMatch(/Yes, as of 10:00:06: dlm on alpha was told that node 2 had been fenced/)
 })
+
+const failedDisk = '00:00 kernel block drbd0: Local IO failed in drbd_request_endio. Detaching...'
+const silentServer = '00:00 kernel nfs: server 10.0.0.9 not responding, still trying'
+
+test.each([
+  [failedDisk, 'block drbd0: conn( SyncTarget -> Connected ) disk( Inconsistent -> UpToDate )'],
+  [failedDisk.replace('block', 'drbd r0/0'), 'drbd r0/0 drbd0: disk( Inconsistent -> UpToDate )'],
+  [silentServer, 'nfs: server 10.0.0.9 OK'],
+  ['00:00 kernel device-mapper: multipath: Failing path 8:16.', 'device-mapper: multipath: Reinstating path 8:16.'],
+])('the trouble of "%s" ends with "%s"', async (trouble, end) => {
+  expect(await firstAnswer(trouble, `05:00 kernel ${end}`)).toMatch(/Yes, as of 10:05:00: the storage /)
+})
+
+test.each([
+  ['another device', [failedDisk], 'block drbd1: disk( Inconsistent -> UpToDate )'],
+  ['the disk of the peer', [failedDisk], 'block drbd0: pdsk( Inconsistent -> UpToDate )'],
+  ['one of two servers', [silentServer, silentServer.replace('0.9', '0.8')], 'nfs: server 10.0.0.9 OK'],
+])('the return of %s does not end the trouble with the storage', async (_, troubles, end) => {
+  expect(await firstAnswer(...troubles, `05:00 kernel ${end}`)).toMatch(/No recognised line marks its end/)
+})
+
+test('a status that is StandAlone cites the refusal that DRBD has logged', async () => {
+  const text = ' 0: cs:StandAlone ro:Primary/Unknown ds:UpToDate/DUnknown   r-----'
+  const log = journal('00:00 kernel drbd r0: bind before listen failed, err = -99')
+  const { answers } = await diagnosed([log], { statuses: [{ file: 'status', text }] })
+  expect(answers[0]?.text).toMatch(/is StandAlone.* Most likely because .*bind before listen failed/)
+})

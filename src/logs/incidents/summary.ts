@@ -1,6 +1,7 @@
 import { timeSince } from '../facts/complete.ts'
 import { nodeList } from '../facts/describe.ts'
 import { type Fact, type FactKind, minute, namesNodes } from '../facts/fact.ts'
+import { isRefusalOfDrbd } from '../facts/storage.ts'
 import type { Passage } from '../state/claims.ts'
 import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
@@ -47,10 +48,14 @@ export const statusAccount: Narrator = ({ first }, state) => {
   const [, what = text, rest] = /^(The output has ".*?"|.*?[\w")])\. (.*)/.exec(text) ?? []
   // A status has the time at which the operation began.
   const errors = state.all('error').filter(({ told }) => Math.abs(timeSince(first.when, told) - minute) <= 2 * minute)
+  const refusal = / is StandAlone /.test(reason) && state.all('error').findLast(isRefusalOfDrbd)
   return {
     event: claim(what.replace(/\.$/, ''), first),
     severity: value === 'note' && !isRecord ? 'note' : value === 'error' && !outdated ? 'fault' : 'possible',
-    reasons: [rest || open('The logs may show what led to it.', first), quoting('At that time the logs have', errors)],
+    reasons: [
+      [refusal && say`Most likely because ${refusal}.`, rest, open('The logs may show what led to it.', first)],
+      quoting('At that time the logs have', errors),
+    ],
     outcome: [outcome],
     advice: [why?.replace(/^./, letter => (command.test(why) ? letter : letter.toUpperCase()))],
   }

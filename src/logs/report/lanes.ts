@@ -7,7 +7,7 @@ import { timeOfLink } from '../incidents/chain.ts'
 import { clockOf } from '../incidents/sentences.ts'
 import type { ReplayedAnswer } from '../replay/replay.ts'
 import { replayText } from '../replay/text.ts'
-import type { Statement, Told } from '../told.ts'
+import { placeOf, type Statement, type Told } from '../told.ts'
 
 /** Larger numbers make a browser slow, or do not fit on a screen. */
 const most = { rows: 4_000, answers: 50, lanes: 32, places: 4 }
@@ -82,8 +82,4 @@ function answerOf(answer: ReplayedAnswer, rowOf: ReadonlyMap<string, number>): L
 
 function cite({ text, told }: Statement): { readonly text: string; readonly places: readonly string[] } {
   return { text, places: [...new Set(told.map(placeOf))].slice(0, most.places) }
-}
-
-function placeOf({ file, line }: Told): string {
-  return `${file}:${line}`
 }

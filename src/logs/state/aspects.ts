@@ -1,7 +1,7 @@
 import { isOldRecord } from '../facts/complete.ts'
 import { type Fact, type FactKind, minute, second, unnamedProgram } from '../facts/fact.ts'
 import { complaint, isOfCluster } from '../facts/match.ts'
-import { reconnects } from '../facts/storage.ts'
+import { isOn, reconnects } from '../facts/storage.ts'
 
 /** How facts change one aspect of a cluster's state, such as the quorum of a node or the health of a resource. */
 export interface Rule {
@@ -182,7 +182,7 @@ const rules = {
   card: { bad: ['card-down'], good: ['card-up'], of: ['host', 'name'], relapses: true },
   memory: { bad: ['out-of-memory'] },
   kernel: { bad: ['lockup', 'task-hung'] },
-  storage: { bad: ['storage-error'] },
+  storage: { bad: ['storage-error'], good: ['storage-restored'], cures: (end, seen) => seen.some(isOn(end)) },
   agent: { bad: ['agent-error', 'agent-output'], good: resourceRuns, of: ['resource', 'node'], relapses: true },
   'corosync-absent': { bad: ['corosync-absent'], good: [...corosyncRuns, 'daemon-started'] },
   status: { bad: ['reported'], of: ['reason'] },

@@ -1,4 +1,5 @@
 import { unnamedProgram, type Wordings } from '../fact.ts'
+import { upToDate } from '../storage.ts'
 
 /** Names the peer, which follows the resource in DRBD 9. */
 const peer = /(?: (?!drbd\d+[ :])(?<value>[\w.-]+):)?/
@@ -26,6 +27,7 @@ export const kernel: Wordings = {
     ['card-up', /port \d+\((?<name>(?:en|eth|bond|nic)[\w.]+)\) entered forwarding state/],
     ['card-up', /(?<name>[\w.-]{1,32}):? (?:NIC )?(?:Copper )?Link (?:is )?[Uu]p/],
     ['storage-error', /nfs: server (?<device>\S+) not responding/, { reason: 'no reply from its NFS server' }],
+    ['storage-restored', /nfs: server (?<device>\S+) OK$/, { reason: 'answered again' }],
     // DRBD 9 also prints a change of state that it has refused.
     [undefined, drbd(/ Failed: [\w-]+\( /)],
     [
@@ -40,6 +42,8 @@ export const kernel: Wordings = {
     // A packet of the replication that cannot be processed ends the connection.
     ['peer-disconnected', drbd(/(?<reason>error receiving P_(?:COMPRESSED_BITMAP|BITMAP|DATA|RS_DATA_REPLY))\b/, peer)],
     ['peer-handshake', drbd(/conn\( WFConnection -> WFReportParams \)/)],
+    // DRBD 8 ends a resync with one line for the connection and the disk.
+    ['peer-connected', drbd(/conn\( SyncTarget -> Connected \) disk\( \w+ -> (?<reason>UpToDate) \)/)],
     // DRBD 8 compares the data in the state WFReportParams, and may still refuse the peer there.
     [
       'peer-connected',
@@ -114,6 +118,7 @@ export const kernel: Wordings = {
     ],
     ['storage-error', /(?<device>drbd ?[\w./-]+).*local (?:READ|WRITE) IO error/, { reason: 'I/O errors' }],
     ['storage-error', /(?<device>drbd ?[\w./-]+).*Local IO failed/, { reason: 'a failed disk' }],
+    ['storage-restored', /(?<device>drbd ?[\w./-]+).*(?<![\w-])disk\( \w+ -> UpToDate \)/, { reason: upToDate }],
     ['storage-error', /(?<device>connection\d+:\d+): (?:ping timeout|detected conn error)/, { reason: 'iSCSI errors' }],
     ['storage-error', /(?<device>sd \d[\d:]+): reservation conflict/, { reason: 'a SCSI reservation conflict' }],
     [
@@ -149,6 +154,7 @@ export const kernel: Wordings = {
     ['lockup', /(?<name>rcu_\w+) (?:self-)?detected stall/],
     ['storage-error', /I\/O error,? (?:on )?dev(?:ice)? (?<device>[\w-]+)/, { reason: 'I/O errors' }],
     ['storage-error', /multipath: .*Failing path (?<device>[\d:]+)/, { reason: 'a failed path' }],
+    ['storage-restored', /multipath: .*Reinstating path (?<device>[\d:]*\d)/, { reason: 'was in use again' }],
     ['task-hung', /task (?<name>\S+):\d+ blocked for more than (?<span>\d+ s)econds/],
     ['split-brain', drbd(/Split-Brain detected(?: (?:during attach )?but\b|, dropping)/)],
     // DRBD calls this handler only when it gives up on a split brain.
