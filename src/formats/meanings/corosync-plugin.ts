@@ -8,8 +8,8 @@ export const pluginMeanings: Meanings = {
     [
       'possible',
       /Stable membership event on ring \d+: memb=1, new=0, lost=0/,
-      'The node has formed a further ring with only itself. If that repeats, it hears other nodes but cannot form a ring with them, usually because packets pass in one direction only, or multicast fails.',
-      'Check the firewall (UDP 5404 and 5405) and multicast with `omping`, and restart corosync if its interface was down.',
+      'The node has formed a ring with only itself, as it does once when its last peer leaves. If that repeats, it usually receives from other nodes but cannot form a ring with them, because packets pass in one direction only, or multicast fails.',
+      'Check the firewall (UDP 5404 and 5405) and multicast with `omping`, and if its interface was down, stop Pacemaker and then restart corosync.',
     ],
     [
       'possible',

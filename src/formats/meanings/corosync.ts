@@ -274,8 +274,8 @@ export const corosyncMeanings: Meanings = {
     [
       'fault',
       /^(?:\[CMAP *\] )?Received config version \(\d+\) is different (?!than my config version \(\d+\)! Exiting)/,
-      "This node's corosync.conf has a lower config_version than that of the running members, so its corosync exits on purpose.",
-      'Copy corosync.conf from a member to /etc/corosync on this node, and start corosync again.',
+      "This node's corosync.conf has another config_version than that of the running members, so its corosync exits on purpose. Since corosync 2.4.3, only a node with a lower version does that.",
+      'Compare corosync.conf with that of a member, give all nodes the current file, and start corosync again.',
     ],
     [
       'possible',
@@ -293,7 +293,7 @@ export const corosyncMeanings: Meanings = {
       'possible',
       /rx: Source host (\d+) not reachable yet/,
       'Packets of node $1 arrive, but knet has no link to it that is up, and drops them. That is normal for a moment after a start. If it lasts, the answers of this node do not get through, or knet is stuck.',
-      'See `corosync-cfgtool -s` on both nodes, and check the firewall in both directions. If the network works, restart corosync here.',
+      'See `corosync-cfgtool -s` on both nodes, and check the firewall in both directions. If the network works, move the resources away and restart the cluster services here; restarting only corosync can get the node fenced.',
     ],
   ],
 }
