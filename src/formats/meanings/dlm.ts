@@ -12,7 +12,7 @@ export const dlmMeanings: Meanings = {
     [
       'fault',
       /tell corosync to remove nodeid (\d+) from cluster/,
-      'dlm_controld has corosync on node $1 shut down, because its locks cannot be trusted. Usually it came back from a partition or from fencing without a reboot, or has leftover lockspaces.',
+      'dlm_controld has corosync on node $1 shut down, because its locks cannot be trusted. Usually its dlm_controld died, it came back from a partition or from fencing without a reboot, or it has leftover lockspaces.',
       'Reboot that node before it joins again, and check that fencing resets a lost node.',
     ],
     [
@@ -120,7 +120,7 @@ export const kernelLockMeanings: Meanings = {
     [
       'fault',
       /ocfs2 is very sorry to be fencing|o2quo_make_decision:\d+ ERROR: fencing this node/,
-      "OCFS2's own cluster stack resets this node, because it has lost the network to the others or could not write its heartbeat to the disk. Of two nodes, the one with the lower number survives.",
+      "OCFS2's own cluster stack resets this node, because it has lost the network to the others or could not write its heartbeat to the disk. If two nodes lose only the network between them, the one with the lower number survives.",
       'Read the lines of o2net and o2hb just before, and check that network or that storage.',
     ],
     [

@@ -76,10 +76,10 @@ export const sbdMeanings: Meanings = {
       'To follow it, set SBD_SYNC_RESOURCE_STARTUP=yes in the file of settings that both sbd and Pacemaker read.',
     ],
     [
-      'fault',
+      'possible',
       /Cannot open watchdog device.{1,80}Device or resource busy/,
-      'Only one process can hold a watchdog, and another has it, such as corosync, systemd or a watchdog daemon.',
-      'Find the holder with `fuser -v /dev/watchdog*`, and switch its watchdog off or give sbd another device.',
+      'Only one process can hold a watchdog, and another has it. That is normal for `sbd query-watchdog` while sbd runs. If sbd fails to start, the holder is usually corosync, systemd or a watchdog daemon.',
+      'Find the holder with `fuser -v /dev/watchdog*`; unless it is sbd itself, switch its watchdog off or give sbd another device.',
     ],
   ],
 }
