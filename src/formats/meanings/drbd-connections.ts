@@ -26,7 +26,7 @@ export const drbdConnectionMeanings: Meanings = {
       'fault',
       /No resync, but \d+ bits in bitmap/,
       'Both sides have the same data generation, so DRBD starts no resync, yet this side still has blocks marked as different. Usually the connection broke at the very end of a resync.',
-      'Run `drbdadm verify RESOURCE`, or invalidate the side that was the target.',
+      'Run `drbdadm verify RESOURCE`; invalidate a side only if it is secondary and the other surely has the current data.',
     ],
     [
       'possible',
@@ -49,7 +49,7 @@ export const drbdConnectionMeanings: Meanings = {
     [
       'fault',
       /Different (verify-alg|csums-alg) settings/,
-      'The two sides have different values of $1, so DRBD refuses the connection.',
+      'The two sides have different values of $1, so DRBD refuses the connection. For verify-alg, recent versions connect and refuse only an online verify.',
       'Make the configuration equal on both nodes, and run `drbdadm adjust RESOURCE` on both.',
     ],
     [
@@ -61,7 +61,7 @@ export const drbdConnectionMeanings: Meanings = {
     [
       'fault',
       /Found unclean meta data/,
-      'The activity log was not applied after a crash. drbdadm does that before an attach, so usually the tools are older than the module, or drbdsetup was run directly.',
+      'The activity log was not applied before the attach. drbdadm does that by itself, so usually the tools are older than the module, or drbdsetup was run directly.',
       'Run `drbdadm apply-al RESOURCE`, and compare the versions of tools and module.',
     ],
     [
@@ -101,8 +101,8 @@ export const drbdConnectionMeanings: Meanings = {
     [
       'fault',
       /Current Primary shall become sync TARGET/,
-      'The peer has the newer data, but this side is primary, so DRBD refuses to overwrite it and disconnects.',
-      "Decide whose data to keep. Demote this side to take the peer's data, or invalidate the peer.",
+      'DRBD takes the data of the peer for newer, but this side is primary, so DRBD refuses to overwrite it and disconnects.',
+      "Decide whose data to keep. Demote this side to take the peer's data, which discards what was written here, or invalidate the peer.",
     ],
     [
       'fault',
@@ -114,7 +114,7 @@ export const drbdConnectionMeanings: Meanings = {
       'note',
       /Auto-promote failed: /,
       'A program opened the device for writing on a secondary, and DRBD did not promote it. That is harmless if it was only a scan, as by udev, LVM or multipath.',
-      'If a service needs the device here, demote the other node first.',
+      'If a service needs the device here, remove the cause that the message names, such as another primary.',
     ],
     [
       'note',

@@ -172,7 +172,7 @@ export const drbdMeanings: Meanings = {
     [
       'fault',
       /Split-Brain detected.{1,60}automatically (?:re)?solved/,
-      'Both nodes had changed their data independently, and an after-sb policy chose one copy. The changes on the other node are overwritten.',
+      'The two copies had diverged, and an after-sb policy chose one. Any changes to the other copy are overwritten; discard-zero-changes discards only a copy that has none.',
       "Check the application for lost writes, and configure DRBD's fencing or quorum so that the copies cannot diverge.",
     ],
     [
@@ -201,7 +201,7 @@ export const drbdMeanings: Meanings = {
     [
       'fault',
       /conn\( \w+ -> ProtocolError \)|error receiving P_(?:COMPRESSED_BITMAP|BITMAP|DATA|RS_DATA_REPLY)\b/,
-      'DRBD dropped the connection because it received something that it could not accept, not because of a timeout. Usually that is a failed checksum, or a bug in DRBD.',
+      'DRBD could not receive or process a packet, and dropped the connection. Unless the connection had already failed in the middle of that packet, the cause is usually a failed checksum or a bug in DRBD.',
       "Read DRBD's lines just before on both nodes, and compare their versions.",
     ],
     [
@@ -237,7 +237,7 @@ export const drbdMeanings: Meanings = {
     [
       'fault',
       /drbd.*: (?:ASSERT(?:ION)?\b.{0,200}FAILED|ASSERT\( |.{0,40}(?:Logic|LOGIC) BUG)/,
-      "A check of DRBD's own consistency has failed. That is a bug in DRBD, and no mistake in its configuration.",
+      "A check of DRBD's own consistency has failed. That is usually a bug in DRBD rather than a mistake in its configuration.",
       'See `drbdadm status`; if the resource hangs or the kernel has crashed, reboot the node. Compare the versions in /proc/drbd on all nodes, and update DRBD.',
     ],
     [
@@ -247,9 +247,9 @@ export const drbdMeanings: Meanings = {
       'If it repeats, compare the kernel and DRBD of this node with those that last worked.',
     ],
     [
-      'fault',
+      'possible',
       /Wrong magic value 0x|magic\?\? on |bitmap decoding error|bitmap overflow \(/,
-      'DRBD received data that does not follow its protocol. Usually another program connected to its port, a network card corrupts packets, or it is a bug in DRBD.',
+      'DRBD received data that does not follow its protocol. Usually another program, such as a port scanner, connected to its port, a network card corrupts packets, or it is a bug in DRBD.',
       "Check what else connects to DRBD's port, and try it without the offloading of the network card. Compare the versions in /proc/drbd on all nodes, and update DRBD.",
     ],
     [
@@ -268,7 +268,7 @@ export const drbdMeanings: Meanings = {
       'fault',
       /Concurrent (?:local |remote )?writes? detected/,
       'Two writes to the same block were in progress at once. With two primaries, that means that nothing coordinates them, as with a filesystem that is not made for clusters. The data is at risk.',
-      'Stop all writers but one, and check the filesystem.',
+      'Stop all writers, and check the filesystem while it is mounted on no node.',
     ],
     [
       'fault',
@@ -296,7 +296,7 @@ export const drbdMeanings: Meanings = {
     [
       'note',
       /conn\( Connected -> Disconnecting \)|conn\( \w+ -> Disconnecting \).* \[(?:disconnect|del-peer)\]/,
-      'This node closed the connection on request, as for `drbdadm disconnect`, `adjust` or `down`.',
+      'This node closed the connection, usually on request, as for `drbdadm disconnect`, `adjust` or `down`. DRBD also does that after some errors, such as a failed handler, which it logs just before.',
     ],
     [
       'possible',
@@ -319,14 +319,14 @@ export const drbdMeanings: Meanings = {
     [
       'fault',
       /Local IO failed in \w+\. ?Detaching|local (?:READ|WRITE) IO error/,
-      "The disk beneath DRBD returned an I/O error, after which DRBD by default detaches it. This node then works on a peer's copy, and without an up-to-date peer all I/O fails.",
+      "The disk beneath DRBD returned an I/O error or exceeded disk-timeout, after which DRBD by default detaches it. This node then works on a peer's copy, and without an up-to-date peer all I/O fails.",
       "Read the kernel's lines about that disk; once it works again, run `drbdadm attach RESOURCE`.",
     ],
     [
-      'fault',
+      'possible',
       /packet received for volume (\d+), which is not configured locally/,
-      'A peer has the volume $1 in this resource, and this node does not, so that volume is not replicated here. Usually it was added on only some nodes, or its attach failed.',
-      'Compare `drbdadm dump RESOURCE` on all nodes, and run `drbdadm adjust RESOURCE` here.',
+      'A peer has the volume $1 in this resource, and this node does not, so that volume is not replicated here. That is normal while a volume is being added on one node after another.',
+      'If it lasts, compare `drbdadm dump RESOURCE` on all nodes, and run `drbdadm adjust RESOURCE` here.',
     ],
     [
       'possible',
