@@ -61,7 +61,7 @@ export const hostMeanings: Meanings = {
     [
       'fault',
       /IOC is in FAULT state|mpt\w+.*(?:Code=\{Reset\}|fault_state\()|megaraid_sas.*[Rr]esetting|controller is down; will reset|hpsa.*[Cc]ontroller lockup/,
-      'The storage controller was reset or has failed, which interrupts all of its disks. Usually that is its firmware, its driver or a cable.',
+      'The storage controller, or its link to a disk, was reset or has failed, which interrupts the I/O of the disks concerned. Usually that is its firmware, its driver or a cable.',
       "Read the controller's own log, and update its firmware before you replace a disk.",
     ],
     [
@@ -85,14 +85,14 @@ export const hostMeanings: Meanings = {
     [
       'fault',
       /BUG: (?:scheduling while atomic|sleeping function called|spinlock |Bad page )/,
-      'The kernel has detected a bug in itself or in a module. Processes may hang after that, until a reboot.',
+      'The kernel has detected a bug in itself or in a module, or faulty memory. Processes may hang after that, until a reboot.',
       'Find the module in the call trace that follows, reboot, and update the kernel and that module.',
     ],
     [
-      'fault',
+      'possible',
       /Logical unit not ready, manual intervention required|Sense Key : Hardware Error/,
-      'The disk or the volume of the RAID controller refuses I/O by itself. Usually the controller has taken it offline, or the drive has failed.',
-      "See the state of that volume in the controller's tool.",
+      'The disk or the volume of the RAID controller refuses I/O by itself. Usually the controller has taken it offline, or the drive has failed. Some storage arrays also report "not ready" on every passive path, which is normal.',
+      "See the state of that volume in the controller's tool, and of its paths in `multipath -ll`.",
     ],
   ],
 }
@@ -103,7 +103,7 @@ export const loginMeanings: Meanings = {
     [
       'possible',
       /^Power key pressed/,
-      'The power button was pressed, by a person, a hypervisor or a fence device. If a fence device did that, the node shuts down slowly instead of losing power.',
+      'The power button was pressed, by a person, a hypervisor or a fence device. If a fence device did that, the node may shut down slowly instead of losing power, unless logind ignores the key.',
       'If that was a fencing, set `HandlePowerKey=ignore` in logind.conf.',
     ],
   ],

@@ -37,7 +37,7 @@ export const pmxcfsMeanings: Meanings = {
       'fault',
       /fuse_mount error/,
       'pmxcfs could not mount /etc/pve and exits, so the node has no configuration. Usually files were written into that directory while it was not mounted.',
-      'While pve-cluster is stopped, move whatever `ls -A /etc/pve` shows to another directory, then start pve-cluster.',
+      'While pve-cluster is stopped and `findmnt /etc/pve` shows no mount, move whatever `ls -A /etc/pve` shows to another directory, then start pve-cluster.',
     ],
     [
       'fault',

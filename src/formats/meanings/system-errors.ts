@@ -217,7 +217,7 @@ export const systemErrors: readonly SystemError[] = [
   ],
   [
     /Wrong medium type/,
-    'A DRBD device cannot be opened on a node where it is not Primary. Usually the resource is not ordered after the promotion, or is not colocated with the promoted role.',
+    'In a cluster this is usually a DRBD device that was opened on a node where it is not Primary. Often the resource is not ordered after the promotion, or is not colocated with the promoted role.',
     'See `drbdadm status` on that node, and run `muster check` on the CIB for its order and colocation.',
   ],
   [
