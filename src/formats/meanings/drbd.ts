@@ -247,8 +247,14 @@ export const drbdMeanings: Meanings = {
       'If it repeats, compare the kernel and DRBD of this node with those that last worked.',
     ],
     [
+      'fault',
+      /bitmap decoding error|bitmap overflow \(/,
+      'DRBD received a list of changed blocks that it cannot decode. Usually a network card corrupts packets, or it is a bug in DRBD.',
+      'Try it without the offloading of the network card. Compare the versions in /proc/drbd on all nodes, and update DRBD.',
+    ],
+    [
       'possible',
-      /Wrong magic value 0x|magic\?\? on |bitmap decoding error|bitmap overflow \(/,
+      /Wrong magic value 0x|magic\?\? on /,
       'DRBD received data that does not follow its protocol. Usually another program, such as a port scanner, connected to its port, a network card corrupts packets, or it is a bug in DRBD.',
       "Check what else connects to DRBD's port, and try it without the offloading of the network card. Compare the versions in /proc/drbd on all nodes, and update DRBD.",
     ],

@@ -90,9 +90,15 @@ export const hostMeanings: Meanings = {
     ],
     [
       'possible',
-      /Logical unit not ready, manual intervention required|Sense Key : Hardware Error/,
-      'The disk or the volume of the RAID controller refuses I/O by itself. Usually the controller has taken it offline, or the drive has failed. Some storage arrays also report "not ready" on every passive path, which is normal.',
+      /Logical unit not ready, manual intervention required/,
+      'The disk or volume refuses I/O by itself. Usually its RAID controller has taken it offline. Some storage arrays report this on every passive path, which is normal.',
       "See the state of that volume in the controller's tool, and of its paths in `multipath -ll`.",
+    ],
+    [
+      'fault',
+      /Sense Key : Hardware Error/,
+      'The disk or the volume of the RAID controller reports a failure of its own. Usually the controller has taken it offline, or the drive has failed.',
+      "See the state of that volume in the controller's tool.",
     ],
   ],
 }

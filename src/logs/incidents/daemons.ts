@@ -14,8 +14,8 @@ export const corosyncAccount: Narrator = (period, state, { cause }) => {
   const { main } = period
   const { node, at, kind } = main
   if (kind === 'config-outdated') {
-    const reasons = ['Its corosync.conf is older than that of the other nodes.']
-    const advice = [`Copy corosync.conf from a member to ${node}.`]
+    const reasons = [`Its corosync.conf is ${Number(main.value) > Number(main.count) ? 'newer' : 'older'} than theirs.`]
+    const advice = [`Give ${node} and the members the same, current corosync.conf.`]
     return { cause: undefined, reasons, advice, covers: state.near('shutdown', at, minute, node) }
   }
   const logged = state.all('error', { host: node, program: 'corosync' }, at - 2 * second, at)

@@ -51,7 +51,8 @@ export const sbd: Wordings = {
     ],
     [
       'cannot-start',
-      /^Cannot open watchdog device|^Seems as if \S+ isn't a valid watchdog-device/,
+      // `sbd query-watchdog` finds the device busy while sbd runs.
+      /^Cannot open watchdog device(?!.*busy)|^Seems as if \S+ isn't a valid watchdog-device/,
       { name: 'sbd', reason: 'the watchdog device cannot be opened', value: '`sbd query-watchdog`' },
     ],
     ['disk-unreadable', /^Failed to retrieve IO events/],
