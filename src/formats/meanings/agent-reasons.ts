@@ -43,6 +43,6 @@ export const commonReasons: readonly (readonly [reason: RegExp, text: string, ad
   [
     /could not be started|\bfailed to start\b|\bstart (?:command )?failed|[Cc]an't start |didn't start/,
     'The agent ran the service, which exited or did not come up. The reason is usually in the log of the service, such as a wrong configuration, a port in use or missing data.',
-    "Read the service's own log of that time. `crm_resource --force-start -V -r RESOURCE` shows the output of the start.",
+    "Read the service's own log of that time. `crm_resource --force-start -V -r RESOURCE` shows the output of the start, but bypasses the cluster: use it only while the resource is disabled and stopped on every node, and undo it with `--force-stop`.",
   ],
 ]

@@ -20,7 +20,7 @@ export const serviceAgents: readonly AgentType[] = [
   {
     names: ['apache'],
     start:
-      'The start runs httpd, and then requests its status page. It usually fails because of a configuration error, a port that is taken, or a status page that is denied.',
+      'The start runs httpd, and then requests its status page. It usually fails because the status page is denied, or the program or its configuration file is missing.',
     monitor:
       'The monitor checks the process and requests the status page. It usually fails because httpd was stopped or restarted outside the cluster, or the page is denied.',
     monitorTimeout:
@@ -52,7 +52,7 @@ export const serviceAgents: readonly AgentType[] = [
     startTimeout:
       'The start waits for the server to come up. It usually times out because crash recovery takes longer, or `pid` or `socket` is wrong.',
     monitor:
-      "The monitor checks the server's process and, at a higher depth, queries `test_table`. It usually fails because the server crashed or was killed, or the test login is refused.",
+      "The monitor checks the server's process and, depending on its settings, queries `test_table`. It usually fails because the server crashed or was killed, or the test login is refused.",
     promote:
       'The promotion stops replication and makes the server writable. It usually fails because the server is down, or refuses the login of `replication_user`.',
     advice: "Read the server's error log, which is usually the file in the parameter `log`.",
@@ -72,9 +72,9 @@ export const serviceAgents: readonly AgentType[] = [
   {
     names: ['pgsql'],
     start:
-      'The start runs `pg_ctl start`. It usually fails because of the configuration, the ownership of the data directory or, with replication, the PGSQL.lock of a former primary.',
+      'The start runs `pg_ctl start`. It usually fails because of a wrong path or user in its parameters, an inaccessible data directory or, with replication, the PGSQL.lock of a former primary.',
     startTimeout:
-      "The start waits until PostgreSQL answers a query. It usually times out because recovery takes longer, or the agent's login is refused.",
+      "The start waits until PostgreSQL answers a query. It usually times out because the server exited with an error, recovery takes longer, or the agent's login is refused.",
     stopTimeout: postgresStop,
     monitor:
       "The monitor checks the server's process and runs a query. It usually fails because PostgreSQL was stopped or crashed, has no free connection, or refuses the login.",

@@ -155,7 +155,7 @@ const infrastructureAgents: readonly AgentType[] = [
   {
     names: ['ethmonitor'],
     start:
-      'The start checks the interface and sets a node attribute. It usually fails because this node has no interface of that name.',
+      'The start checks the interface and sets a node attribute. It usually fails because `arping` or `bc` is not installed, or a parameter is invalid. A missing interface only sets the attribute to 0.',
     monitorTimeout:
       'The monitor repeats a failed test of the link `repeat_count` times. It usually times out because the link is down or silent, and those repetitions take longer than the timeout.',
     advice: 'Run `ip -s link` on that node, and read the kernel log of that time.',

@@ -9,12 +9,12 @@ export const hostAgentMeanings: Meanings = {
       'possible',
       /Could not send gratuitous arps|Could not send ICMPv6 Unsolicited/,
       'The address is set, but the agent could not announce it. Neighbours may keep sending to the old node until their caches expire.',
-      'Run the program in `arp_sender` by hand, and look for a denial by SELinux.',
+      "Read the output of the sending program in the agent's next line, and look for a denial by SELinux.",
     ],
     [
       'fault',
       /Failed to add \d+\.\d+\.\d+\.\d+\b/,
-      '`ip address add` has failed. Usually the address is there already with another prefix, or the interface is missing.',
+      'The agent could not add the address or bring its interface up, or its check afterwards failed. Usually the interface is missing or down, or already has the address.',
       'See `ip address` on that node, and the output of ip just before.',
     ],
     [
@@ -33,7 +33,7 @@ export const hostAgentMeanings: Meanings = {
       'fault',
       /command 'ip route (?:replace|change) /,
       'The kernel refused the route that the agent built from the routing table. Usually several routes or addresses match, or `cidr_netmask` is missing or wrong.',
-      'Run that command by hand, compare it with `ip route`, and set `cidr_netmask`.',
+      'Compare that command with `ip route`, and set `cidr_netmask`.',
     ],
     [
       'fault',
@@ -45,7 +45,7 @@ export const hostAgentMeanings: Meanings = {
       'fault',
       /Couldn't successfully fsck filesystem/,
       'The check before the mount found errors that it could not repair by itself, or could not open the device.',
-      'Make sure that the device is mounted on no node and is writable here, and then run fsck by hand.',
+      'Disable the resource, make sure that the device is mounted on no node and is writable here, and then run fsck by hand.',
     ],
     [
       'fault',
@@ -56,7 +56,7 @@ export const hostAgentMeanings: Meanings = {
     [
       'fault',
       /(?:clvmd|lvmlockd) daemon is running unexpectedly|config item \S+ expect=|Improper setup detected|Incorrect VG access mode/,
-      "The settings of LVM on this node do not fit the resource's `vg_access_mode`.",
+      'The settings of LVM on this node do not fit the way in which the resource activates its volume group. For LVM-activate, that is `vg_access_mode`.',
       'Compare `lvmconfig` between the nodes, and `vgs -o+locktype,systemid` with that parameter.',
     ],
     [
@@ -74,13 +74,13 @@ export const hostAgentMeanings: Meanings = {
     [
       'fault',
       /Failed to assemble MD RAID array|Couldn't start (?:MD )?RAID|in a broken state; cannot start|No component device\(s\) found/,
-      'The array could not be assembled. Usually its disks are not visible on this node, udev has assembled it already, or its entry in the configuration is outdated.',
+      'The array could not be assembled, or is assembled and has failed. Usually its disks are not visible on this node, udev has assembled it already, or its entry in the configuration is outdated.',
       'See /proc/mdstat and `mdadm --examine --scan`, and switch off the automatic assembly of this array.',
     ],
     [
       'possible',
       /(rpcbind|nfs-mountd|nfs-idmapd|rpc-statd) is not running/,
-      'The NFS server needs $1, which has ended or did not start. A probe also logs this on a node where the server is stopped. Otherwise systemd usually stopped it along with another unit, or /var/lib/nfs was not usable.',
+      'The NFS server needs $1, which is not running. A probe or the beginning of a start also logs this on a node where the server is stopped. Otherwise systemd usually stopped it along with another unit, or /var/lib/nfs was not usable.',
       "Read its unit's journal, and do not enable the NFS server at boot.",
     ],
     [
@@ -92,8 +92,8 @@ export const hostAgentMeanings: Meanings = {
     [
       'fault',
       /Failed to define virtual domain|Unable to determine domain name/,
-      'libvirt did not take the definition of the guest. Usually the file in `config` is missing on this node, is not valid, or names a machine type that this host lacks.',
-      'Run `virsh define` on that file on this node.',
+      "The agent found no name in the guest's definition, or libvirt refused that definition. Usually the file in `config` is missing on this node, is not valid, or names a machine type that this host lacks.",
+      'Check that file with `virt-xml-validate` on this node, and read any error of `virsh` in the nearby lines.',
     ],
     [
       'fault',
@@ -104,7 +104,7 @@ export const hostAgentMeanings: Meanings = {
     [
       'possible',
       /monitor cmd failed \(rc=|waiting on monitor_cmd to pass/,
-      'The container runs, but the command in `monitor_cmd` fails in it, or the runtime could not execute it. During a start the agent tries again until its timeout.',
+      'The container runs, but the command in `monitor_cmd` fails in it, or the runtime could not execute it. During a start the agent usually tries again until its timeout.',
       "Run that command with `podman exec` or `docker exec`, and read the container's log.",
     ],
     [
@@ -114,9 +114,9 @@ export const hostAgentMeanings: Meanings = {
       "See `podman ps -a` or `docker ps -a`, and the runtime's journal.",
     ],
     [
-      'fault',
+      'possible',
       /configfs not mounted at|Undefined iSCSI target implementation/,
-      'The agent finds no working iSCSI target on this node. Usually its tools are not installed, or its kernel modules are not loaded.',
+      'The agent finds no working iSCSI target on this node. Usually its tools are not installed, or its kernel modules are not loaded. A probe also reports missing tools on a node that is not meant to run the target.',
       "Install the target's package, and set the parameter `implementation`.",
     ],
     [

@@ -18,7 +18,7 @@ export const serviceAgentMeanings: Meanings = {
       'Install one of them on every node.',
     ],
     [
-      'fault',
+      'possible',
       /apache httpd program not found|nginx binary not found/,
       'The web server is not installed on this node, or not where the agent looks for it. A probe also reports this on a node that is not meant to run it.',
       'Install it on every node that may run the resource, or give its path in the parameter `httpd`.',
@@ -32,7 +32,7 @@ export const serviceAgentMeanings: Meanings = {
     [
       'fault',
       /MariaDB slave io has failed \(/,
-      'The replica cannot fetch the binary log of the primary. Usually the primary is down or out of reach, or refuses the replication user.',
+      'The replica cannot fetch the binary log of the primary. Usually the primary refuses the replication user, or the connection broke. The agent does not report a primary that is merely unreachable (error 2003) in this way.',
       'Read Last_IO_Error in `SHOW SLAVE STATUS`, and connect to the primary as the replication user from this node.',
     ],
     [
@@ -80,8 +80,8 @@ export const serviceAgentMeanings: Meanings = {
     [
       'fault',
       /Can't start PostgreSQL\b/,
-      'pg_ctl could not start the server. Usually its configuration has an error, its port is in use, or the data directory is missing or has the wrong owner or mode.',
-      "Read PostgreSQL's own log, and the file in the parameter `logfile`.",
+      'pg_ctl could not launch the server, usually because the data directory is missing or not accessible. In a promotion, the message means that the server did not come back as a primary after its restart.',
+      "Read the output of pg_ctl just before, PostgreSQL's own log, and the file in the parameter `logfile`.",
     ],
     [
       'fault',
@@ -138,15 +138,15 @@ export const serviceAgentMeanings: Meanings = {
       'Find out which side has the current data. Start the outdated one as standby, and force a primary only if the other is surely off.',
     ],
     [
-      'fault',
+      'possible',
       /sapstartsrv for instance \S+ could not be started/,
-      "SAP's start service does not come up. Usually the instance's filesystems are not mounted, its profile is wrong, or another sapstartsrv or systemd unit holds its port.",
+      "SAP's start service does not come up. Usually the instance's filesystems are not mounted, its profile is wrong, or another sapstartsrv or systemd unit holds its port. A probe may also log this on a node where the instance is not running.",
       "Read sapstartsrv.log in the instance's work directory.",
     ],
     [
       'fault',
       /SAP(?:Hana)? Instance (\S+) start failed/,
-      "A process of $1 did not reach the state GREEN. SAP's own traces have the reason.",
+      "The request to start $1 failed, or one of its processes did not reach the state GREEN. SAP's own traces have the reason.",
       "Run `sapcontrol -nr NR -function GetProcessList`, and read the trace of that process in the instance's work or trace directory.",
     ],
     [

@@ -353,13 +353,13 @@ export const agentMeanings: Meanings = {
     [
       'fault',
       /is active without the cluster tag/,
-      'The volume group was activated outside the cluster, usually at boot.',
+      "The volume group is active, but lacks the cluster's tag or has another tag too. Usually it was activated outside the cluster, as at boot.",
       'Leave it out of `volume_list` in lvm.conf, keeping the root group there, and rebuild the initramfs.',
     ],
     [
       'fault',
       /ERROR: Monitoring of \S+ failed|^Monitoring of \S+ failed\.?$/,
-      'ethmonitor found its interface without a link or without traffic, and sets its attribute to 0. Location rules on that attribute then move resources off this node.',
+      'ethmonitor or ovsmonitor found its interface missing, without a link or without traffic, and sets its attribute to 0. Location rules on that attribute then move resources off this node.',
       'Check that interface, its cable and its switch port.',
     ],
     [
@@ -371,8 +371,8 @@ export const agentMeanings: Meanings = {
     [
       'possible',
       /Waiting on node <([\w.-]+)> to report database status/,
-      'Galera is started only from the node with the latest data, so the agent waits until every node has reported its position, and $1 has not.',
-      'Bring that node back; bootstrap from another only if you accept the loss of its last writes.',
+      'Galera is started only from the node with the latest data, and $1 has not reported its position. Unless a node is marked as safe to bootstrap, the agent waits for that, which is normal for a moment when all nodes start.',
+      'If it lasts, bring that node back; bootstrap from another only if you accept the loss of its last writes.',
     ],
     [
       'possible',
