@@ -92,13 +92,13 @@ export const fenceAgentMeanings: Meanings = {
     [
       'fault',
       /does not have authorization to perform action 'Microsoft\.Compute\/virtualMachines/,
-      'Azure accepted the login, but the identity has no role that allows this action on the virtual machine. A fence agent with that identity cannot work.',
+      'Azure accepted the login, but the identity has no role that allows this action on the virtual machine. A fence agent with that identity fails at that step.',
       'Assign it a role that can read, power off and start every virtual machine of the cluster, and check the resource group and subscription.',
     ],
     [
       'fault',
       /fence_\w+.{0,80}Connection timed out|^Connection timed out$/,
-      'The other end did not answer in time. For a fence agent, that is its device or a program that it calls.',
+      'The other end did not answer in time. For a fence agent, that is its device or a program that it calls. Fence agents also use these words for other errors of an HTTP connection, and for a failed reboot with `method=cycle`.',
       'If this comes from a fence agent, check the path to its device (UDP 623 for IPMI), and run it by hand with the action `status`.',
     ],
     [

@@ -26,7 +26,7 @@ export const pacemakerInternalMeanings: Meanings = {
     [
       'fault',
       /Connection to the Policy Engine failed|Lost connection to the scheduler/,
-      'The scheduler has ended in the middle of its work, usually by a crash or for lack of memory. The controller then restarts.',
+      'The scheduler has ended unexpectedly, usually by a crash or for lack of memory. The controller then restarts.',
       "Look for a core dump and for the kernel's lines, and keep the pe-core file for a bug report.",
     ],
     [
@@ -68,7 +68,7 @@ export const pacemakerInternalMeanings: Meanings = {
     [
       'note',
       /new_event_notification \(|IPC Channel to \d+ is not connected|Notification of client \S+ failed/,
-      "A client of this daemon has exited without closing its connection. That is harmless after a command or a stop, and otherwise the effect of that client's failure.",
+      "This daemon could not notify a client, usually because that has exited without closing its connection. That is harmless after a command or a stop, and otherwise the effect of that client's failure.",
       'If a daemon was the client, read its last lines.',
     ],
     [
@@ -92,20 +92,20 @@ export const pacemakerInternalMeanings: Meanings = {
     [
       'fault',
       /Disabling disk writes|Cluster configuration file \S+ is corrupt|exists but does NOT contain valid XML|Archiving (?:corrupt or )?unusable file/,
-      'The file of the CIB is damaged or cannot be written, usually after a full disk or a power loss. The node takes the CIB from the others when it joins.',
+      'The file of the CIB is damaged or cannot be written, usually after a full disk or a power loss. At its start the node replaces a damaged file with its latest usable backup, or with an empty CIB, and takes a newer CIB from the other nodes if they have one.',
       'Check the space and the owner of /var/lib/pacemaker/cib before all nodes are stopped.',
     ],
     [
       'possible',
       /Child \S+ not terminating in a timely manner|Escalating the shutdown/,
-      'The shutdown took too long, so Pacemaker forces it. Resources may be left running. Usually a stop hangs, or the DC does not answer.',
+      'Pacemaker forces its shutdown, because a daemon did not exit in time, or the controller got a second signal to stop. In the second case, resources may be left running.',
       'See which resources are still active on this node.',
     ],
     [
       'fault',
       /No devices found in cluster to fence (\S+?),/,
-      'No fence device of the cluster can fence $1, so the DC has stopped trying, and recovers nothing from that node.',
-      'Configure a device for exactly that name, in pcmk_host_list or pcmk_host_map.',
+      'The fencer found no usable device for $1, so the DC does not try again until its next transition, and recovers nothing that needs this fencing.',
+      'Check that a device is enabled and reachable from another node, and has exactly that name in pcmk_host_list or pcmk_host_map.',
     ],
     [
       'possible',
@@ -155,10 +155,10 @@ export const pacemakerInternalMeanings: Meanings = {
       'Run `muster check` on the CIB.',
     ],
     [
-      'fault',
+      'possible',
       /Could not connect to (?:System )?DBus|Connection to System DBus is closed/,
-      "Pacemaker controls systemd's units through D-Bus, and has no connection to it. Usually D-Bus was restarted or stopped, as during an update or a shutdown.",
-      'Check `systemctl status dbus`, and restart the cluster on this node.',
+      "Pacemaker controls systemd's units through D-Bus, and has lost its connection or could not connect. It tries to reconnect when it finds the connection closed. Usually D-Bus was restarted or stopped, as during an update or a shutdown.",
+      'Check `systemctl status dbus`, and restart the cluster on this node only if operations on units keep failing.',
     ],
     [
       'fault',
@@ -181,7 +181,7 @@ export const pacemakerInternalMeanings: Meanings = {
     [
       'possible',
       /Resource (\S+) was active at shutdown/,
-      'Pacemaker has exited without stopping $1, which keeps running unwatched. That is intended only if it is not managed.',
+      'Pacemaker has exited without stopping $1, which may still be running, unmonitored. That is intended only if it is not managed, as in maintenance mode.',
       'See whether it runs on another node too.',
     ],
     [
@@ -205,7 +205,7 @@ export const pacemakerInternalMeanings: Meanings = {
     [
       'possible',
       /Diff \S+ -> \S+ (?:from \S+ )?not applied to|Application of an update diff failed/,
-      "This node's CIB is not the version on which a change is based, so it asks for the whole CIB. That is normal when a node joins. If it repeats, messages are lost, or the versions of Pacemaker differ.",
+      "This node's CIB is not the version on which a change is based, so the change is not applied. A node that is behind then asks for the whole CIB. That is normal when a node joins. If it repeats, messages are lost, or the versions of Pacemaker differ.",
       'Compare the first line of `cibadmin --query` on all nodes.',
     ],
     [

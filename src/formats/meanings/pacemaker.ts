@@ -91,7 +91,7 @@ export const pacemakerMeanings: Meanings = {
     [
       'possible',
       /Lost connection to (?:the CIB manager|CIB service)|Connection to the CIB terminated/,
-      'The local CIB manager exited or dropped this daemon, which cannot work without it. This is a consequence, usually of a crash, an eviction or the loss of corosync.',
+      'The local CIB manager exited or dropped this daemon, which cannot work without it. This is a consequence, usually of a crash, an eviction or the loss of corosync. Pacemaker 1.1 also logs it during an orderly stop.',
       'Read the last lines of pacemaker-based (`cib` in Pacemaker 1.1), pacemakerd and corosync before this one.',
     ],
     [
@@ -146,7 +146,7 @@ export const pacemakerMeanings: Meanings = {
       'fault',
       /Evicting (?:client with process ID|slow client)/,
       'A local client read its notifications too slowly, so the daemon disconnected it. That usually happens in a burst of changes to a large CIB, and a daemon that is evicted may exit.',
-      'Find the process with that id, and raise the cluster property `cluster-ipc-limit`, to the number of resources times the number of nodes or more.',
+      'Find the process with that id. If it is a daemon of Pacemaker before 3.0.2, raise the cluster property `cluster-ipc-limit` to the number of resources times the number of nodes or more.',
     ],
     [
       'fault',
@@ -271,7 +271,7 @@ export const pacemakerMeanings: Meanings = {
     [
       'fault',
       /couldn't open file \/dev\/shm\/qb-|Couldn't create file for mmap/,
-      'A daemon cannot create the shared memory through which its clients talk to it, so they cannot connect. Usually /dev/shm is full, or is not writable for hacluster.',
+      'The shared memory between a daemon and a client could not be created or opened, so that client cannot connect. Usually /dev/shm is full, or is not writable for hacluster.',
       'Check that /dev/shm is a tmpfs with the mode 1777 and free space.',
     ],
     [

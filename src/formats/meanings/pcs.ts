@@ -91,8 +91,8 @@ export const pcsMeanings: Meanings = {
     [
       'fault',
       /Watchdog '[^']+' does not exist on node|Discovered 0 watchdog devices/,
-      'The node has no watchdog device, which sbd needs. Usually its driver is not loaded, or the virtual machine was given none.',
-      "Load the driver of the hardware's watchdog, or add one to the guest, and check with `sbd query-watchdog`.",
+      'sbd needs a watchdog device, and the node has none, or none at the given path. Usually its driver is not loaded, or the virtual machine was given none.',
+      "Load the driver of the hardware's watchdog, or add one to the guest, and check with `ls -l /dev/watchdog*`.",
     ],
     [
       'fault',
@@ -115,7 +115,7 @@ export const pcsMeanings: Meanings = {
     [
       'fault',
       /Job for corosync\.service failed/,
-      'corosync did not start. Usually corosync.conf has a mistake, the authkey is missing, or no ring0_addr is an address of this host. Whatever waits for quorum then waits for ever.',
+      'corosync did not start. Usually corosync.conf has a mistake, the authkey is missing, or no ring0_addr is an address of this host. This host has no quorum until corosync runs.',
       'Read `journalctl -b -u corosync`, and run `muster check corosync.conf`.',
     ],
     [
