@@ -73,7 +73,7 @@ export const pacemakerInternalMeanings: Meanings = {
     ],
     [
       'possible',
-      /Triggered (?:fatal )?assert at (\S+)/,
+      /Triggered (?:fatal )?assert(?:ion)? at (\S+)/,
       'An internal check at $1 has failed. That is a bug of Pacemaker, and often the effect of an earlier error. Unless it is called fatal, the daemon carries on.',
       'Read the errors before it, and update Pacemaker.',
     ],

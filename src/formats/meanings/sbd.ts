@@ -31,13 +31,13 @@ export const sbdMeanings: Meanings = {
       'fault',
       /isn't a valid watchdog-device/,
       'The path could not be opened and is not a known watchdog, usually because no watchdog driver is loaded. sbd does not start without its watchdog.',
-      "Load the driver of the machine's watchdog at boot, and set SBD_WATCHDOG_DEV to a device that `sbd query-watchdog` lists.",
+      "Load the driver of the machine's watchdog at boot, and set SBD_WATCHDOG_DEV to a device that `ls /dev/watchdog*` lists.",
     ],
     [
       'fault',
       /Failed to set watchdog timer to|Please validate your watchdog configuration|Choose a different watchdog driver/,
       "The watchdog's driver refused the timeout, usually because it is outside the range of the hardware or cannot be changed. If this happens at its start, sbd exits.",
-      'See the driver with `sbd query-watchdog` and choose a timeout that it supports; raise msgwait and the fencing timeouts with it.',
+      "See the driver in /sys/class/watchdog or the kernel's log, and choose a timeout that it supports; raise msgwait and the fencing timeouts with it.",
     ],
     [
       'fault',

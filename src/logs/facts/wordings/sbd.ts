@@ -53,7 +53,11 @@ export const sbd: Wordings = {
       'cannot-start',
       // `sbd query-watchdog` finds the device busy while sbd runs.
       /^Cannot open watchdog device(?!.*busy)|^Seems as if \S+ isn't a valid watchdog-device/,
-      { name: 'sbd', reason: 'the watchdog device cannot be opened', value: '`sbd query-watchdog`' },
+      {
+        name: 'sbd',
+        reason: 'the watchdog device cannot be opened',
+        value: '`ls -l /dev/watchdog*` and SBD_WATCHDOG_DEV',
+      },
     ],
     ['disk-unreadable', /^Failed to retrieve IO events/],
     [
