@@ -1,4 +1,5 @@
 import { withoutEscapes } from '../../formats/ansi.ts'
+import { runsElsewhere } from './transcript.ts'
 import type { Line, StatusText } from './trouble.ts'
 
 /** The state of one volume on one node. `at` is the line with the state of its disk. */
@@ -89,7 +90,7 @@ export function replicasIn({ file, text: whole }: StatusText): Replica[] {
     const [typed, first, second, command = ''] = prompt.exec(text) ?? []
     // The output of a command that runs elsewhere is not that of the prompt's host.
     if (typed) listed.clear()
-    if (typed) host = /\b(?:ssh|pdsh|clush|ansible|kubectl|oc) /.test(command) ? undefined : (first ?? second)
+    if (typed) host = runsElsewhere(command) ? undefined : (first ?? second)
     if (typed || /\bResourceName\b/.test(text)) table = /\bUsage\b/.test(text) ? at : undefined
     const row = (ofProc.exec(text) ?? ofOverview.exec(text))?.groups
     const replica = row ? ofRow(row, at) : table && ofLinstor(table, at)

@@ -11,6 +11,11 @@ export interface Command {
 
 const prompt = /^[>\s]{0,12}(?:\[?[\w.-]+@([\w.-]+)(?![\w.-]).{0,80}?|([a-z][\w-]*):[~/]\S{0,80} ?)?[#$] (\S.*)/
 
+/** Whether the output of a command may be of another host than that of its prompt. */
+export function runsElsewhere(command: string): boolean {
+  return /\b(?:ssh|pdsh|clush|ansible|kubectl|oc) /.test(command)
+}
+
 export function commandIn(line: string): Command | undefined {
   const [, first, second, command] = prompt.exec(line.slice(0, 300)) ?? []
   // An address is kept whole, and a name without its domain.

@@ -1,10 +1,9 @@
-import { commandIn } from '../../advise/status/transcript.ts'
+import { commandIn, runsElsewhere } from '../../advise/status/transcript.ts'
 import { unnamedHost } from './fact.ts'
 
 // The output of `dmesg` names no host, and a poster may put those of several hosts into one file.
 
 const uptime = /^[>\s]{0,12}\[ *(\d+\.\d{6})\]/
-const elsewhere = /\b(?:ssh|pdsh|clush|ansible|kubectl|oc) /
 const mostRemembered = 10_000
 
 export interface KernelHosts {
@@ -26,7 +25,7 @@ export function kernelHosts(): KernelHosts {
     other: text => {
       isInterrupted = true
       const typed = commandIn(text)
-      if (typed) prompted = elsewhere.test(typed.command) ? undefined : typed.host
+      if (typed) prompted = runsElsewhere(typed.command) ? undefined : typed.host
     },
     hostOf: (text, line) => {
       const [, seconds] = uptime.exec(text) ?? []
