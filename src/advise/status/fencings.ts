@@ -63,12 +63,12 @@ function pastFencing(at: Line, node: string, rest: string): Trouble {
   const [by, origin = 'the DC', time] = [field('delegate'), field('origin'), field('(?:completed|last-successful)')]
   const client = field('client')?.replace(/\.\d+$/, '')
   const fenced = `${node} was fenced${by ? ` by ${by}` : ''}${time ? ` at ${time}` : ''}`
-  if (client && !/^(?:crmd|pacemaker-controld)$/.test(client))
+  if (client && !/^(?:crmd|pacemaker-controld|pacemaker-fenced|stonith-ng)$/.test(client))
     return trouble('note', at, `${fenced}, because ${client} on ${origin} asked for it.`)
   return trouble(
     'note',
     at,
-    `${fenced}${client ? ', as the cluster had decided' : ''}. A status does not show why.`,
+    `${fenced}${/^(?:crmd|pacemaker-controld)$/.test(client ?? '') ? ', as the cluster had decided' : ''}. A status does not show why.`,
     `muster explain on the log of ${origin}`,
   )
 }

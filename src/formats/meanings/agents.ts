@@ -375,9 +375,9 @@ export const agentMeanings: Meanings = {
       'If it lasts, bring that node back; bootstrap from another only if you accept the loss of its last writes.',
     ],
     [
-      'possible',
+      'note',
       /\bno-such-master\b/,
-      'The agent of Redis points a replica to that placeholder while it knows of no promoted instance. If that lasts, nothing is replicated.',
+      'The agent of Redis points a replica to that placeholder at each start and demotion, and while it knows of no promoted instance. Only if that lasts, nothing is replicated.',
       'Check that an instance is promoted, and that the clone has `notify=true`.',
     ],
   ],

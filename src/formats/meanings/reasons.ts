@@ -24,6 +24,12 @@ export const exitStatuses: Readonly<Record<string, readonly [meaning: string, re
   21: ['it could not store its ring id', 'Check that /var/lib/corosync is writable, and that its disk is not full.'],
 }
 
+/** Why a daemon usually ends with a signal. */
+export const signalCauses: readonly (readonly [signal: RegExp, cause: string])[] = [
+  [/ABRT|SEGV|signal (?:6|11)$/, 'that is a bug of the program'],
+  [/KILL|signal 9$/, 'a process sent that signal, or the kernel did for lack of memory'],
+]
+
 /** What usually keeps each daemon from starting. */
 export const obstacles: readonly (readonly [name: RegExp, obstacle: string])[] = [
   [/qdevice/i, 'corosync.conf has no quorum device, corosync does not run, or the certificates are missing'],
@@ -62,4 +68,10 @@ const fencingReasons: readonly (readonly [reason: RegExp, clause: string, advice
 export function meaningOfFencingReason(reason: string): Reason {
   const [, text = `of the reason "${reason}"`, advice] = fencingReasons.find(([pattern]) => pattern.test(reason)) ?? []
   return { text, ...(advice && { advice }) }
+}
+
+/** Why a servant of sbd is usually late. */
+export const servantCauses: Readonly<Record<string, string>> = {
+  cluster: 'corosync on that node hangs or has ended, or it is waiting for a new membership',
+  pcmk: 'Pacemaker on that node does not answer, has no quorum, or finds the node unclean',
 }

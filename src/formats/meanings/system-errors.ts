@@ -12,6 +12,16 @@ function httpStatus(code: string, phrase: string): RegExp {
 /** The errors of the system and of common tools, which mean the same in any program. The first that matches applies. */
 export const systemErrors: readonly SystemError[] = [
   [
+    /code=(?:killed|dumped), status=\d+\/(?:SEGV|ABRT|BUS|ILL|FPE)/,
+    'That signal means that the process has crashed.',
+    "Read the service's last messages, and look for a core dump with `coredumpctl`.",
+  ],
+  [
+    /code=killed, status=9\/KILL/,
+    'The process was killed from outside: by the kernel for lack of memory, by systemd after a timeout, or by an operator.',
+    'Look for "Out of memory" in the log of the kernel, and for a timeout of the unit just before.',
+  ],
+  [
     /Host key verification failed|REMOTE HOST IDENTIFICATION HAS CHANGED/,
     "ssh does not know the other host's key or knows a different one, usually because this user never connected under that name, or the host was reinstalled.",
     "Compare the host's key with the known_hosts file of the calling user, under the exact name or address that is used.",

@@ -3,6 +3,7 @@ import { millisecondsOf } from '../../formats/log-times.ts'
 import { groupedBy } from '../grouped.ts'
 import { type Fact, type FactKind, minute, type Stated, second, unnamedHost } from './fact.ts'
 import { withStorageEnds } from './storage.ts'
+import { withUnitErrors } from './units.ts'
 
 const tellsOfFailure = /^(?:operation-failed|operation-timeout|failure-on-record|banned)$/
 
@@ -11,7 +12,7 @@ const isOwnLoss = ({ reason = '' }: Fact): boolean => reason.startsWith("We're n
 /** Adds the facts that the rings imply, and corrects those whose meaning depends on other lines. The facts are in time order. */
 export function completed(given: readonly Fact[], ids: ReadonlyMap<number, string>): Fact[] {
   const implied = withImpliedFencings(withRingChanges(withoutPassingRefusals(withStorageEnds(given)), ids))
-  const facts = withoutRecalled(withImpliedResults(implied.flatMap(asFailure)))
+  const facts = withUnitErrors(withoutRecalled(withImpliedResults(implied.flatMap(asFailure))))
   const byKind = groupedBy(facts, ({ kind }) => kind)
   const near = (kind: FactKind, { at }: Fact, from: number, until: number): Fact[] =>
     (byKind.get(kind) ?? []).filter(one => one.at >= at + from && one.at <= at + until)
@@ -22,6 +23,7 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
     facts.filter(one => tellsOfFailure.test(one.kind)),
     one => one.resource,
   )
+  const running = new Set(byKind.get('running')?.map(({ resource }) => resource))
   return facts.flatMap((one): Fact | Fact[] => {
     const { kind, program, host, node, resource, action } = one
     // A fail count is an effect, and is repeated when a node joins. It is of use only where no other line has the failure.
@@ -56,6 +58,9 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
       const results = near('operation-failed', one, -second, second)
       return kind === 'agent-error' || results.some(other => other.resource === split.resource) ? split : []
     }
+    // A probe that finds its resource stopped may print errors, and the controller repeats them.
+    if (kind === 'agent-output' && !failures.has(resource))
+      if (program === 'pacemaker-controld' || (action === 'monitor' && running.has(resource))) return []
     // Agents print to standard error when they succeed, too.
     if (kind === 'agent-output') return near('operation-done', one, -second, 2 * second).some(isSame) ? [] : one
     // Pacemaker also logs that it found no device when all have failed, and before it relies on the watchdog.

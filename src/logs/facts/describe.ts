@@ -130,16 +130,18 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   'failure-counted': e => `${e.resource} has a fail count${optional(' of ', e.count)} on ${e.node}`,
   'failure-noted': e => `${operation(e)} has a failure on record`,
   'operation-done': e => `${e.resource} was ${done[e.action ?? '']} on ${e.node}`,
-  'agent-error': e => `the agent of ${e.resource ?? `guest ${e.name}`} on ${e.node} reported "${e.reason}"`,
+  'agent-error': e =>
+    `${e.unit ? `the unit ${e.unit}` : `the agent of ${e.resource ?? `guest ${e.name}`}`} on ${e.node} reported "${e.reason}"`,
   'agent-type': e => `the agent of ${e.resource} is ${e.name}`,
   'operation-begun': e => `the cluster began ${operation(e)}`,
   'agent-warning': e => `the agent of ${e.resource} on ${e.node} warned "${e.reason}"`,
   'agent-output': e => `${operation(e)} printed "${e.reason}"`,
-  barred: e => `${e.resource} was barred from ${e.node} for the result "${e.reason ?? e.value}"`,
+  barred: e =>
+    `${e.resource} was barred from ${e.node === 'any node' ? 'all nodes' : e.node} for the result "${e.reason ?? e.value}"`,
   blocked: e => `the cluster could not ${e.action?.toLowerCase()} ${e.resource}${optional(' due to ', e.reason)}`,
   unplaceable: e => `the scheduler found no node on which ${e.resource} may run`,
   'given-up': e => `the cluster put ${e.resource} into the state ${e.value}, in which it does not recover it`,
-  commanded: e => `the HA manager got the command "${e.value}"`,
+  commanded: e => (e.by ? `${e.by} ran "${e.value}" on ${e.host}` : `the HA manager got the command "${e.value}"`),
   'split-brain': e => `${e.name} on ${e.node} found a split brain and disconnected: both sides have changed the data`,
   'split-brain-resolved': e => `${e.name} on ${e.node} resolved a split brain by discarding the changes of one side`,
   inquorate: e => `${e.node} had no quorum`,
@@ -184,7 +186,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   'active-twice': e => `${e.resource} may be active on ${e.count} nodes`,
   planned: e =>
     `the cluster decided to ${e.action?.toLowerCase()} ${e.resource} ${e.to ? `${e.node === 'its node' ? '' : `from ${e.node} `}to ${e.to}` : `on ${e.node}`}${optional(' due to ', e.reason)}${optional(': ', e.why)}`,
-  attribute: e => `${e.name} of ${e.resource ?? e.node} was set to ${e.value}`,
+  attribute: e => `${e.name} of ${e.resource ?? e.node} was ${e.value === 'removed' ? 'removed' : `set to ${e.value}`}`,
   configured: e => (e.name ? `the constraint ${e.name} was changed` : 'the configuration was changed'),
   'input-saved': e => `the scheduler saved its input as ${e.name}`,
   'contact-lost': e => `${e.host} lost the token`,
@@ -265,4 +267,9 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
     `${e.node} rebooted${upAgain(e) - e.at > 10 * minute ? ` within the next ${Math.ceil((upAgain(e) - e.at) / minute)} min` : ''}`,
   'host-shutdown': e => `${e.node} began an orderly shutdown${optional(' (', e.reason, ')')}`,
   zeros: e => `the log of ${e.node} breaks off with NUL bytes, as after a crash or reset`,
+}
+
+/** Returns the words that introduce the messages of an agent, or of the unit that stands for it. */
+export function leadOfMessage(fact: Fact | undefined): string {
+  return fact?.unit ? `The log of its unit ${fact.unit} has` : 'The agent said'
 }

@@ -99,6 +99,8 @@ export interface Fact extends Details {
   readonly isResourceKnown?: true
   /** This connection of DRBD does not come back in the logs, while another of its host does. */
   readonly lasting?: true | undefined
+  /** The unit of systemd whose lines stand for those of an agent. */
+  readonly unit?: string
   /** The nodes that a status of DRBD shows as connected with each other. */
   readonly hosts?: readonly string[]
   /** The position in the timeline. */
@@ -171,4 +173,15 @@ export function followsForCertain(a: Fact, b: Fact): boolean {
 /** corosync 1 logs a new ring without saying who is in it, which does not show that the cluster is well. */
 export function namesNodes({ ring: { id, members, joined, left, failed } = {} }: Fact): boolean {
   return [id, members, joined, left, failed].some(one => one !== undefined)
+}
+
+/** Whether a resource is a fence device, as far as its name shows. */
+export function isOfFenceDevice({ resource = '' }: Fact): boolean {
+  return /fenc|stonith|sbd|ipmi|^st[_-]/i.test(resource)
+}
+
+/** Splits the result of an operation, as in `error (no disk)`, into the result and the agent's reason. */
+export function resultOf(failed: Fact): Fact {
+  const [, reason, bracketed, rest] = /^([\w ]+?)(?: \((?!failed\))(.+)\)|: (.+))$/.exec(failed.reason ?? '') ?? []
+  return reason ? { ...failed, reason, why: bracketed ?? rest ?? '' } : failed
 }

@@ -14,6 +14,7 @@ import { earlyPacemaker, pluginFactIn } from './wordings/pacemaker-early.ts'
 import { proxmox, proxmoxServices } from './wordings/proxmox.ts'
 import { qdevice, qnetd } from './wordings/quorum-device.ts'
 import { sbd } from './wordings/sbd.ts'
+import { sudo } from './wordings/sudo.ts'
 
 const ofCluster = [
   pacemakerd,
@@ -29,7 +30,7 @@ const ofCluster = [
   booth,
   dlm,
 ]
-const tables = [...ofCluster, proxmoxServices, kernel, systemd, supervisor, timeService]
+const tables = [...ofCluster, proxmoxServices, kernel, systemd, supervisor, timeService, sudo]
 /** These programs state the severity of every line. */
 const stating = [pacemaker, agents, sbd, booth]
 /** The errors of these programs concern their clients, not the host. */
@@ -62,7 +63,9 @@ export function isOfCluster(program: string): boolean {
 export function factIn(line: ProgramLine): Stated | undefined {
   // Pacemaker's detail log has more behind a bar.
   const [brief = '', detail = ''] = pacemaker.programs.test(line.program) ? line.said.split(/ ?\| /, 2) : [line.said]
-  return explained(wordedFact(line, brief, detail), brief, line.program)
+  const stated = wordedFact(line, brief, detail)
+  // A change of the CIB may contain an old message.
+  return !stated && /^[+-]+~? /.test(brief) ? undefined : explained(stated, brief, line.program)
 }
 
 /** Adds what a message means. A known message is a fact even if no wording has made it one. */

@@ -1,5 +1,6 @@
 import { constraintTroubles } from '../../advise/status/constraints.ts'
 import { healthyReplicas } from '../../advise/status/drbd-volumes.ts'
+import { failedAction } from '../../advise/status/failed-action.ts'
 import { messageTroubles } from '../../advise/status/messages.ts'
 import { connectionsIn } from '../../advise/status/qdevice.ts'
 import { splitIn } from '../../advise/status/split.ts'
@@ -26,7 +27,7 @@ export function statusFacts(texts: readonly StatusText[]): Fact[] {
   const places = new Set(
     shown.flatMap(one => (one.severity === 'note' && !one.resource && one.topic !== 'inactive' ? [] : placeOf(one))),
   )
-  const inOutputs = messageTroubles(lines.filter(one => !places.has(placeOf(one))))
+  const inOutputs = messageTroubles(lines.filter(one => !places.has(placeOf(one)) && !failedAction(one)))
   const messages = withLaterCommands(inOutputs, texts, run => messageTroubles(statusLinesOf(run)))
   const problems = [...shown, ...messages].map(one => fact(one, reported(one)))
   // In a split, the status of one side says nothing of a node's return.
@@ -39,6 +40,8 @@ export function statusFacts(texts: readonly StatusText[]): Fact[] {
   const resources = (view?.instances ?? []).flatMap(one => {
     const { at, resource, nodes, agent } = one
     const type = agent ? [fact(at, { kind: 'agent-type', resource, name: agent })] : []
+    // In maintenance nothing is monitored, so a status only repeats the last result.
+    if (!isAiling(one) && !isStopped(one) && one.words.includes('maintenance')) return type
     if (!isAiling(one) && !isStopped(one))
       return [...type, ...nodes.map(node => fact(at, { kind: 'running', resource, node }))]
     return [...type, fact(at, { kind: 'not-running', resource, reason: isAiling(one) ? 'failed' : 'stopped' })]

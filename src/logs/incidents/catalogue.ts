@@ -25,13 +25,10 @@ export function kindOf(aspect: Aspect): AnswerKind {
   return (Object.keys(kinds) as (keyof typeof kinds)[]).find(kind => kinds[kind].test(aspect)) ?? 'cluster'
 }
 
-const changes: readonly Aspect[] = ['plan', 'shutdown', 'switched-off']
-const possibleFaults: readonly Aspect[] = ['error', 'unsynchronised', 'alone', 'record', 'clock', 'warning']
-const notes: readonly Aspect[] = ['device-wait', 'load', 'remark']
-
 export function severityOf(aspect: Aspect): Severity {
-  if (changes.includes(aspect)) return 'change'
-  return possibleFaults.includes(aspect) ? 'possible' : notes.includes(aspect) ? 'note' : 'fault'
+  if (/^(?:plan|shutdown|switched-off)$/.test(aspect)) return 'change'
+  if (/^(?:error|unsynchronised|alone|record|clock|warning)$/.test(aspect)) return 'possible'
+  return /^(?:device-wait|load|remark)$/.test(aspect) ? 'note' : 'fault'
 }
 
 /** The periods of these aspects are no faults if a requested shutdown has caused them. */
@@ -154,7 +151,8 @@ export const advice: ByAspect<Text> = {
   daemon: ({ kind, name = 'corosync', node, value = `its own messages before that, in the journal of ${node}` }) =>
     kind === 'cannot-start' ? `See ${value}.` : journal(node, `${name} ended`),
   unfit: ({ name, node }) => `Check on ${node} what the agent of ${name} tests.`,
-  'active-twice': ({ resource }) => `Read the result of the probe of ${resource} in the log of each node.`,
+  'active-twice': ({ resource }) =>
+    `Make sure that no node starts ${resource} at boot, and read its probes in the logs.`,
   ticket: "Read boothd's log of that time on the other sites and arbitrators.",
   remote: ({ node }) => `Read the log of pacemaker_remote on ${node}.`,
   'fence-device': ({ action }) =>

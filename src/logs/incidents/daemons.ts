@@ -1,4 +1,4 @@
-import { checkConf, exitStatuses, obstacles } from '../../formats/meanings/reasons.ts'
+import { checkConf, exitStatuses, obstacles, signalCauses } from '../../formats/meanings/reasons.ts'
 import { listed } from '../../report/check-text.ts'
 import { type Fact, lastTime, minute, second } from '../facts/fact.ts'
 import type { Claim } from '../state/claims.ts'
@@ -21,7 +21,6 @@ export const corosyncAccount: Narrator = (period, state, { cause }) => {
   const logged = state.all('error', { host: node, program: 'corosync' }, at - 2 * second, at)
   // The init script only reports the exit.
   const errors = logged.filter(({ reason = '' }) => !reason.endsWith('[FAILED]'))
-  const [error] = errors
   const downs = state.all('card-down', { node, program: 'corosync' }, at - minute, at)
   const down = downs.find(one => state.first('started', { node }, one.at - second, one.at))
   const [meaning, remedy] = exitStatuses[main.count ?? ''] ?? []
@@ -32,15 +31,15 @@ export const corosyncAccount: Narrator = (period, state, { cause }) => {
     reasons: [
       quoting(`corosync on ${node} logged`, errors),
       crashesBeside(main, state),
-      !error && meaning && `That status means that ${meaning}.`,
-      !error && claim('Its network interface was down when it started, which corosync may not survive.', down),
+      !errors[0] && meaning && `That status means that ${meaning}.`,
+      !errors[0] && claim('Its network interface was down when it started, which corosync may not survive.', down),
       isLost &&
         'That usually means that corosync had ended there, while the host kept running. An orderly stop or restart of corosync does that too.',
     ],
     usually: usualObstacle(main),
     advice: [
       claim('Start corosync only once its address is configured.', down),
-      !errors.some(one => one.explanation?.advice) && [remedy, claim(checkConf, error), readJournal],
+      !errors.some(one => one.explanation?.advice) && [remedy, claim(checkConf, errors[0]), readJournal],
     ],
     ...(mayBeShutdown(period, state) && { severity: 'possible' }),
     covers: state.current('error', at, 2 * second, node),
@@ -58,9 +57,9 @@ export const daemonAccount: Narrator = ({ main, facts }, state, { cause }) => {
   return { reasons: [say`${needed}.`, usually && claim(usually, needed)], advice: [claim(advice, needed)] }
 }
 
-function usualObstacle({ kind, name = '', value }: Fact): string | undefined {
-  if (kind === 'daemon-died' && /ABRT|SEGV/.test(value ?? '')) return 'Usually that is a bug of the program.'
-  const [, obstacle] = (kind === 'cannot-start' && !value && obstacles.find(([pattern]) => pattern.test(name))) || []
+function usualObstacle({ kind, name = '', value, reason }: Fact): string | undefined {
+  const [causes, key] = kind === 'daemon-died' ? [signalCauses, value ?? reason] : [obstacles, !value && name]
+  const [, obstacle] = (key && kind !== 'corosync-lost' && causes.find(([pattern]) => pattern.test(key))) || []
   return obstacle && `Usually ${obstacle}.`
 }
 

@@ -10,7 +10,7 @@ import type { Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
 import { isOfProxmox } from './commands.ts'
-import { recoveryOf } from './recovery.ts'
+import { ofServices, recoveryOf } from './recovery.ts'
 import { claim, lasting, namesIn, open, say } from './sentences.ts'
 
 /** The scheduler reacts to an event within this many milliseconds. */
@@ -18,8 +18,9 @@ const reaction = 10 * second
 const changeKinds = ['configured', 'commanded', 'attribute'] as const
 
 /** Explains a decision to move, stop or restart the resources of a node. */
-export const planAccount: Narrator = ({ first, facts }, state) => {
-  const plan = facts.find(({ to }) => to !== undefined) ?? first
+export const planAccount: Narrator = (period, state) => {
+  const facts = ofServices(period.facts)
+  const plan = facts.find(({ to }) => to !== undefined) ?? facts[0] ?? period.first
   const { at, host, why, resource } = plan
   const rest = facts.filter(one => one.resource !== resource)
   const byAction = groupedBy(rest, ({ action = '' }) => action.toLowerCase())
@@ -30,6 +31,7 @@ export const planAccount: Narrator = ({ first, facts }, state) => {
   const saved = state.first('input-saved', {}, at, at + second)
   const { end, outcome, evidence } = recoveryOf(plan, facts, state)
   const done = state.first('operation-done', { resource }, at, at + 10 * minute)
+  const ban = !end && state.first('not-running', { resource }) && state.first('reported', { program: 'configuration' })
   const lookUp = isOfProxmox(plan)
     ? 'See `ha-manager config` for the group or rule that decided.'
     : askPolicy(plan, `${saved?.name ?? 'the pe-input file'} of ${host}`)
@@ -43,12 +45,13 @@ export const planAccount: Narrator = ({ first, facts }, state) => {
     reasons: [
       why && `The scheduler's reason: ${why}.`,
       meaningOf(plan),
+      ban && claim(`Possibly related: ${ban.reason}`, ban),
       hasFailed && !why && 'The cluster decides on a recovery only after a failure.',
       !cause && !why && [{ ...say`It came right after ${trigger}.`, before: plan }, failbackOf(plan, state)],
     ],
     end,
     outcome: [...outcome, !plan.to && !end && say`${done}.`],
-    advice: [!cause && !why && open(next, plan)],
+    advice: [[ban && claim(`For that constraint: ${ban.why}.`, ban), !cause && !why && open(next, plan)]],
     evidence: [trigger, saved, ...evidence],
   }
 }

@@ -31,12 +31,15 @@ export const fencingAccount: Narrator = (period, state) => {
   const attempts = ['fence-requested', 'fence-delayed'] as const
   const rival = state.first(attempts, { host: node, node: first.host }, first.at - minute / 2, until)
   const race = claim(`${node} tried to fence ${first.host} at the same time, as both sides of a split do.`, rival)
+  const restart = rival && state.first('started', { node: first.host }, until, until + 10 * minute)
+  const twice = `${first.host} started again too, with no shutdown logged: possibly both were fenced.`
+  const both = unless([['node-shutdown', 'stopped'], { node: first.host }, until, restart?.at ?? 0], twice, restart)
   const delay = first.host !== node && unless(['fence-delayed', {}, first.at - minute / 2, until], addDelay, rival)
   return {
     ...(isOfProxmox(first) && { usually: 'Usually the node went down, or lost its network.' }),
     ...result,
     ...trigger,
-    meaning: [...(result.meaning ?? []), ...(trigger.meaning ?? []), first.host !== node && race],
+    meaning: [...(result.meaning ?? []), ...(trigger.meaning ?? []), ...(first.host === node ? [] : [race, both])],
     advice: [...(result.advice ?? []), delay, ...(trigger.advice ?? [])],
     covers: [...related.filter(isNear), ...(result.covers ?? []), ...state.periods('dlm').filter(isNear)],
     evidence: [...own, state.first('input-saved', {}, first.at, first.at + second), ...(result.evidence ?? [])],

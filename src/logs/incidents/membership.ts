@@ -122,7 +122,7 @@ function partition(loss: Fact, sign: Fact | undefined, mirror: Fact | undefined,
 }
 
 /** Explains a loss from the view of one remaining node. */
-function fromSymptoms(loss: Fact, lost: readonly string[], symptoms: Symptoms, state: State): Draft {
+function fromSymptoms(loss: Fact, lost: string[], symptoms: Symptoms, state: State): Draft {
   const { host, node, at } = loss
   const { first = loss, since, links } = symptoms
   const who = nodeList(lost)

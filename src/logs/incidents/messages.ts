@@ -1,6 +1,7 @@
 import { daemon } from '../facts/describe.ts'
 import { type Fact, type FactKind, followsInLog, lastTime, minute, second, unnamedHost } from '../facts/fact.ts'
 import { isOfCluster } from '../facts/match.ts'
+import { aspects } from '../state/aspects.ts'
 import type { Claim } from '../state/claims.ts'
 import type { State } from '../state/state.ts'
 import type { Account, Narrator } from './account.ts'
@@ -70,15 +71,8 @@ function mentions({ reason = '' }: Fact, { period: { first } }: Account): boolea
   return reason.split(/[^\w.-]+|\.(?!\w)/).includes(first.resource ?? replica ?? first.node)
 }
 
-const hostTroubles = [
-  'out-of-memory',
-  'lockup',
-  'storage-error',
-  'task-hung',
-  'card-down',
-  'clock-stepped',
-  'load',
-] as const
+const ofHost = (['memory', 'storage', 'kernel', 'card'] as const).flatMap(aspect => aspects[aspect].bad)
+const hostTroubles: readonly FactKind[] = [...ofHost, 'clock-stepped', 'load']
 
 /** Finds trouble of the host, or else an error, shortly before the first event of an incident. */
 export function possibleCause(path: readonly [Account, ...Account[]], state: State): Claim | undefined {
@@ -113,7 +107,7 @@ export function possibleCause(path: readonly [Account, ...Account[]], state: Sta
   const spans = facts.map(({ span = '' }) => Number.parseInt(span, 10) * (/\ds$/.test(span) ? second : 1) || 0)
   const since = at - 30 * second - Math.max(0, ...spans)
   const fresh = errors.filter(one => lastTime(one) >= since && !chronic.has(wording(one)))
-  const ranked = [...fresh.filter(isKnownFault), ...(aspect === 'storage' ? [] : fresh)]
+  const ranked = [...fresh.filter(isKnownFault), ...(aspect === 'storage' || cited.some(one => one.unit) ? [] : fresh)]
   const error = ranked.find(({ reason }) => reason?.includes(first.resource ?? '')) ?? ranked[0]
   return error && say`Possible cause${error.explanation ? '' : ', in a message that Muster does not know'}: ${error}.`
 }

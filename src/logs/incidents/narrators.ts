@@ -1,3 +1,4 @@
+import { servantCauses } from '../../formats/meanings/reasons.ts'
 import { type FactKind, minute, second } from '../facts/fact.ts'
 import { distinctBy } from '../grouped.ts'
 import type { Aspect } from '../state/aspects.ts'
@@ -13,11 +14,6 @@ import { rebootAccount, resetAccount, watchdogAccount } from './resets.ts'
 import { agentAccount, banAccount, operationAccount } from './resources.ts'
 import { claim, say } from './sentences.ts'
 import { statusAccount } from './summary.ts'
-
-const servantCauses: Readonly<Record<string, string>> = {
-  cluster: 'corosync on that node hangs or has ended, or it is waiting for a new membership',
-  pcmk: 'Pacemaker on that node does not answer, has no quorum, or finds the node unclean',
-}
 
 /** The aspects that need more than their general account. */
 export const narrators: Partial<Record<Aspect, Narrator>> = {

@@ -16,13 +16,15 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
   const advice = [lasting(period, `See ${commands.votes} for the missing votes, and start or reconnect those nodes.`)]
   const meaning = [lasting(period, commands.inquorate)]
   // The log of a peer may continue after that of this node has ended.
-  const joined = end ? undefined : state.all('node-joined', { node }, last.at + skew).find(({ host }) => host !== node)
+  const joins = end ? [] : state.all('node-joined', { node }, last.at + skew)
+  const joined = joins.find(({ host, program }) => host !== node && program !== 'status')
   const met = `${joined?.host} saw ${node} as a member${timed('at', joined)}`
   const isRegained = joined && state.first('quorum-gained', { host: joined.host }, joined.at, joined.at)
   const outcome = isRegained
     ? [claim(`Most likely: ${met}, and had quorum.`, joined)]
     : [...unknown, claim(`But ${met}.`, joined)]
-  const isAsked = cause?.aspect === 'shutdown'
+  // A start ends the shutdown before it.
+  const isAsked = cause?.aspect === 'shutdown' && (cause.end?.order ?? Infinity) > first.order
   if (factOf(period, 'quorum-lost')) {
     const device = state.causeAmong('qnetd', node, first.at, 10 * minute)
     const reload = cause ? undefined : state.first('reloaded', { host: node }, first.at - 2 * second, first.at)
@@ -44,13 +46,14 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
   const event = claim(`${node} started, and had no quorum${how}`, first, start)
   const shown = state.all('reported').find(one => !one.outdated && one.topic === 'no-quorum')
   const waits = factOf(period, 'waits-for-all')
-  const isOrdinary = isAsked || (end && (start || waits || end.at - first.at < minute))
+  const isOrdinary = end ? start || waits || isAsked || end.at - first.at < minute : isAsked
   const reason = [
     waits?.name && say`${waits}.`,
     claim('After a start, wait_for_all withholds quorum until all nodes have been members at once.', waits),
     claim('A node that starts has no quorum until enough others have joined it.', start),
     !end && !cause && claim(`In the status, ${shown?.reason?.replace(/^.*?: /, '')}`, shown),
   ]
-  const account = { meaning, reasons: [reason], outcome, advice }
-  return { ...account, ...(isOrdinary && { severity: 'note' }), ...(start && { event, cause: undefined }) }
+  const foreign = end ? undefined : state.causeAmong(['foreign', 'no-ring'], node, first.at + 10 * second)
+  const account = { meaning, reasons: [reason], outcome, advice, ...(start && { event, cause: foreign }) }
+  return isOrdinary ? { ...account, severity: 'note' } : account
 }

@@ -1,4 +1,4 @@
-import { type Fact, minute, second } from '../facts/fact.ts'
+import { type Fact, isOfFenceDevice, minute, second } from '../facts/fact.ts'
 import { groupedBy } from '../grouped.ts'
 import type { State } from '../state/state.ts'
 import type { Draft } from './account.ts'
@@ -12,7 +12,8 @@ const mostNamed = 4
  * Says whether the resources ran again after `since`, which is a fencing, a loss or a decision. `absent` is a node that was lost,
  * and the outcome says also whether it came back after `from`.
  */
-export function recoveryOf(since: Fact, plans: readonly Fact[], state: State, absent = '', from = since.at): Recovery {
+export function recoveryOf(since: Fact, all: readonly Fact[], state: State, absent = '', from = since.at): Recovery {
+  const plans = ofServices(all)
   const starts = startsAfter(since, plans, state)
   const awaited = plans.filter(({ to, resource }) => to !== undefined && !starts.some(one => one.resource === resource))
   const running = state.all('running', { program: 'status' })
@@ -20,13 +21,16 @@ export function recoveryOf(since: Fact, plans: readonly Fact[], state: State, ab
   const pending = awaited.filter(({ resource }) => !shown.some(one => one.resource === resource))
   const back = state.all('node-joined', { node: absent }, from).find(({ order }) => order > since.order)
   const removed = state.first('node-removed', { node: absent }, from)
-  const end = awaited.length > 0 ? undefined : (starts.at(-1) ?? back)
+  const isRunning = ({ resource }: Fact) => [...running, ...starts].some(one => one.resource === resource)
+  const [stopped] = plans.flatMap(one => (isRunning(one) ? [] : state.all('not-running', { resource: one.resource })))
+  const end = awaited.length > 0 || stopped ? undefined : (starts.at(-1) ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
   const chosen = `The cluster chose ${namesIn(pending, 'to')} for ${namesIn(pending, 'resource', mostNamed)}`
   const away = `No recognised line shows ${absent} joining after that.`
   const outcome: Recovery['outcome'] = [
     claim(`${end ? overSince(end, since) : 'In part:'} ${startedText(starts)}.`, ...starts),
     { ...say`${shown[0]}.`, from: shown },
+    say`${starts.length > 0 ? 'But' : 'No:'} ${stopped}.`,
     open(`${chosen}, and no recognised line shows the start there.`, ...pending),
     [
       back && back === end && claim(`${overSince(back, since)} ${returned}.`, back),
@@ -36,6 +40,11 @@ export function recoveryOf(since: Fact, plans: readonly Fact[], state: State, ab
     ],
   ]
   return { end, outcome, evidence: [...starts, back] }
+}
+
+/** Leaves out the plans for fence devices, which serve no client, unless there are no others. */
+export function ofServices(plans: readonly Fact[]): readonly Fact[] {
+  return plans.every(isOfFenceDevice) ? plans : plans.filter(one => !isOfFenceDevice(one))
 }
 
 /** Finds the starts and promotions after a fact. Without the scheduler's plans, only the time connects them with it. */

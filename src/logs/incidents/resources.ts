@@ -1,6 +1,6 @@
 import { isInfinite, meaningOfInfinity, meaningOfResult, usualCauseOf } from '../../formats/agent-results.ts'
-import { describe, nodeList } from '../facts/describe.ts'
-import { type Fact, minute, second } from '../facts/fact.ts'
+import { describe, leadOfMessage as lead, nodeList } from '../facts/describe.ts'
+import { type Fact, isOfFenceDevice, minute, resultOf, second } from '../facts/fact.ts'
 import { distinctBy, groupedBy } from '../grouped.ts'
 import type { Candidate, Claim } from '../state/claims.ts'
 import { factOf, type Period } from '../state/periods.ts'
@@ -27,7 +27,10 @@ export const operationAccount: Narrator = (period, state, general) => {
   const again = `The cluster decided at least ${recoveries.length} times to recover it, last${timed('at', recoveries.at(-1))}: it fails again${period.relapses > 0 ? '' : ', or its recovery does not finish'}.`
   const failedStop =
     'After a failed stop the cluster by default fences the node, or without fencing blocks the resource.'
-  const { advice = [], ...reasons } = reasonsFor(main, first, said, state)
+  const [, elsewhere] = failures.find(({ from }) => from[0] === main)?.from ?? []
+  const isNew = (one: Fact) => one.node === elsewhere?.node && !said.from.some(({ reason }) => reason === one.reason)
+  const other = agents.flatMap(one => one.facts).find(isNew)
+  const { advice = [], ...reasons } = reasonsFor(main, first, [said, say`Besides, ${other}.`], state)
   const done = state.all('operation-done', { resource }, first.at, (end ?? last).at)
   return {
     event: claim(failures.map(({ text }) => text).join(', and '), ...failures.flatMap(({ from }) => from)),
@@ -56,7 +59,7 @@ export const operationAccount: Narrator = (period, state, general) => {
 }
 
 /** Gives the agent's message, or else the meaning of the result and the usual cause of that failure of that agent. */
-function reasonsFor(main: Fact, first: Fact, said: Claim, state: State): Draft {
+function reasonsFor(main: Fact, first: Fact, [said, besides]: [Claim, Claim], state: State): Draft {
   const { resource = '', action = '', node, at } = main
   const agent = state.first('agent-type', { resource })?.name
   const result = resultOf(main).reason ?? main.value
@@ -65,12 +68,12 @@ function reasonsFor(main: Fact, first: Fact, said: Claim, state: State): Draft {
   const ownLog = `Read the log of ${resource} itself, and the system log of ${node}, at that time.`
   const read = open(usual?.advice ?? ownLog, main)
   const needsMore = action === 'monitor' || (usual?.advice && !said.from.some(one => one.explanation))
-  if (said.from.length > 0) return { reasons: [said], advice: [needsMore && read] }
+  if (said.from.length > 0) return { reasons: [said, besides], advice: [needsMore && read] }
   const meaning = isInfinite(main.count) ? meaningOfInfinity : meaningOfResult(action, result, agent)
   const earlier = first.action !== action && meaningOfResult(first.action, resultOf(first).reason ?? first.value).trim()
   const warnings = state.all('agent-warning', { resource, host: node }, at - minute, at)
   const meant = meaning && claim(`${meaning} ${usual?.text ?? ''}`.trim(), main)
-  const reasons = [earlier && claim(earlier, first), meant, quoting('Before that, the agent warned', warnings)]
+  const reasons = [earlier && claim(earlier, first), meant, quoting('Before that, the agent warned', warnings), besides]
   return { reasons, usually: usual?.text, advice: [read] }
 }
 
@@ -161,14 +164,8 @@ function failureOf(reports: readonly Fact[]): Claim {
 /** Whether an agent's line concerns the resource of a period. Proxmox names a guest by its number, and a fence agent no resource. */
 function isAbout({ first: { kind, resource, name, host } }: Period, { first, facts }: Period): boolean {
   if (!facts.some(one => one.host === host || one.node === host) && host !== 'this node') return false
-  if (kind === 'fence-agent-error') return /fenc|stonith|sbd|ipmi/i.test(first.resource ?? '')
+  if (kind === 'fence-agent-error') return isOfFenceDevice(first)
   return resource === first.resource || (name !== undefined && first.resource?.endsWith(`:${name}`) === true)
-}
-
-/** Splits the result of an operation, as in `error (no disk)`, into the result and the agent's reason. */
-function resultOf(failed: Fact): Fact {
-  const [, reason, bracketed, rest] = /^([\w ]+?)(?: \((?!failed\))(.+)\)|: (.+))$/.exec(failed.reason ?? '') ?? []
-  return reason ? { ...failed, reason, why: bracketed ?? rest ?? '' } : failed
 }
 
 /** Quotes what the agent logged during the failed operations, and the reasons in their results. */
@@ -177,7 +174,7 @@ function agentMessages(agents: readonly Period[], failures: readonly Fact[]): Cl
     at >= failure.at - 2 * minute && at <= failure.at + 2 * second && (action ?? failure.action) === failure.action
   const logged = agents.flatMap(({ facts }) => facts).filter(one => failures.some(failure => isOf(one, failure)))
   const given = failures.filter(({ kind }) => kind !== 'operation-timeout')
-  return quoting('The agent said', [...logged, ...given], one => (given.includes(one) ? resultOf(one).why : one.reason))
+  return quoting(lead(logged[0]), [...logged, ...given], one => (given.includes(one) ? resultOf(one).why : one.reason))
 }
 
 /** Explains a ban whose failure is not in the logs. */
@@ -193,7 +190,7 @@ export const banAccount: Narrator = (period, state, { advice }) => {
     cause: failed ?? state.periods('record', node).find(({ first }) => resource?.includes(first.resource ?? '')),
     ...(period.end?.kind === 'operation-begun' && { severity: 'possible' }),
     meaning: [kind === 'banned' && lasting(period, 'It may not run there until its failures are cleaned up.')],
-    reasons: [quoting('The agent said', said), isInfinite(value) && meaningOfInfinity.trim(), result],
+    reasons: [quoting(lead(said[0]), said), isInfinite(value) && meaningOfInfinity.trim(), result],
     advice: [`See ${commandsFor(period.main, state).status} for how ${resource} failed.`, ...advice],
   }
 }
@@ -203,7 +200,7 @@ export const agentAccount: Narrator = (period, state) => {
   const { facts, end } = period
   const main = facts.find(isKnownFault) ?? period.main
   const { kind, resource, host, at, action } = main
-  const agent = resource ? `the agent of ${resource}` : (main.device ?? main.program)
+  const agent = resource ? `the ${main.unit ? 'unit' : 'agent'} of ${resource}` : (main.device ?? main.program)
   const did = kind === 'agent-output' ? 'printed a message' : 'reported an error'
   const errors = state.all('error', { host }, at, at + 2 * second).filter(({ order }) => order > main.order)
   const next = !facts.some(one => one.explanation) && quoting('Then the host logged', errors.slice(0, 1))
@@ -213,6 +210,6 @@ export const agentAccount: Narrator = (period, state) => {
     ...(isDoubtful && { severity: 'possible' }),
     // A stop succeeds also where the error persists.
     ...(end?.action === 'stop' && action !== 'stop' && { end: undefined, outcome: [say`After that, ${end}.`] }),
-    reasons: [quoting('The agent said', facts), next],
+    reasons: [quoting(lead(main), facts), next],
   }
 }

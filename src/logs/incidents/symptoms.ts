@@ -36,8 +36,7 @@ export function symptomsOf(host: string, losses: readonly Fact[], state: State):
 }
 
 /** Returns what the links and the token show about a loss, the strongest evidence first. */
-export function linkEvidence(loss: Fact, lost: readonly string[], symptoms: Symptoms, state: State): Candidate[] {
-  const { host, at } = loss
+export function linkEvidence({ host, at }: Fact, lost: string[], symptoms: Symptoms, state: State): Candidate[] {
   const { since, links, token } = symptoms
   const count = new Set(links.map(({ name }) => name)).size
   const which = `${count > 1 ? `${count} links` : links.length > 1 ? 'The links' : 'The link'} to ${nodeList(links.map(({ node }) => node))}`

@@ -43,8 +43,7 @@ export function lanesOf(title: string, diagnosis: Diagnosis, unread: readonly st
     [all.length - shown.length, 'earlier events are not shown: muster explain --json has them'],
     [diagnosis.dropped, 'earlier events were not kept: give a shorter span of the logs to see them'],
   ] as const
-  const omissions = leftOut.flatMap(([count, text]) => (count > 0 ? `${count} ${text}.` : []))
-  const notes = [...unread, ...diagnosis.notes, ...omissions]
+  const notes = [...unread, ...diagnosis.notes, ...leftOut.flatMap(([n, text]) => (n > 0 ? `${n} ${text}.` : []))]
   const advice = diagnosis.advice.map(cite)
   return { title, lanes: labels, rows, answers: answers.map(one => answerOf(one, rowOf)), advice, notes }
 }

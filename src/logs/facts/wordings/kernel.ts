@@ -197,6 +197,10 @@ export const systemd: Wordings = {
       /^(?<name>corosync|pacemaker|pve-cluster|sbd)\.service:? [Ss]tart operation timed out/,
       { reason: 'its start timed out' },
     ],
+    [
+      'error',
+      /^(?<reason>\S+\.service:? [Mm]ain process exited, code=\w+, status=\d+\/(?:KILL|SEGV|ABRT|BUS|ILL|FPE))/,
+    ],
     // These only repeat that a daemon of the cluster has failed.
     [
       undefined,

@@ -66,6 +66,11 @@ export const pacemaker: Wordings = {
     // A terminal may have cut off the closing bracket.
     line('agent-error', /<printed>ocf-exit-reason:(?<reason>.*?)(?: \])?$/),
     line('agent-error', /<operation>@<node> output \[ .*?ocf-exit-reason:(?<reason>.*?)(?:\\n| \]$|$)/),
+    // On other nodes, only the CIB's record has the reason.
+    line(
+      'agent-error',
+      /\+\+ \S+ +<lrm_rsc_op id="\S+_last_failure_0" operation_key="<operation>".* exit-reason="(?<reason>[^"]+)" on_node="<node>"/,
+    ),
     // A hyphen joins the node and the resource, and both may contain one. `completed` finds the right split.
     line('agent-error', /(?<value>[^\s-]+)-<operation>:\d+ \[ .*?ocf-exit-reason:(?<reason>.*?)(?:\\n| \]$|$)/),
     // Agents also print these messages on standard error when they succeed.
@@ -80,6 +85,10 @@ export const pacemaker: Wordings = {
     line(
       'agent-output',
       /(?<value>[^\s-]+)-<operation>:\d+ \[ (?!.*(?:INFO|DEBUG|WARN|tput: ))(?<reason>[^\s\\].*?)(?:\\n| \]$|$)/,
+    ),
+    line(
+      'agent-output',
+      /<operation>@<node> output \[ (?!.*(?:INFO|DEBUG|WARN|tput: ))(?<reason>[^\s\\].*?)(?:\\n| \]$|$)/,
     ),
     line('agent-output', /RA output: \(<resource>:<action>:stderr\) (?!.*(?:INFO|DEBUG): )(?<reason>.*)/),
     line('fence-agent-error', /<device>:\d+ \[ (?:Failed: |ERROR: |Error: )(?<reason>.*?) \]$/),
@@ -151,8 +160,17 @@ export const pacemaker: Wordings = {
       /Setting (?<name>standby|[\w-]*ping[\w-]*|ethmonitor-[\w.-]+|maintenance|#health[\w-]*|master-[\w.-]+)\[<node>\](?: in \S+)?: \S+ -> (?<value>\S+)/,
     ),
     // The CIB's own record of a change, which has the node's id.
-    line('attribute', /\+\+ .*<nvpair id="(?<node>nodes-\d+)-standby" name="(?<name>standby)" value="(?<value>\w+)"/),
-    line('attribute', /\+ .*nvpair\[@id='(?<node>nodes-\d+)-(?<name>standby)'\]: +@value=(?<value>\w+)/),
+    line(
+      'attribute',
+      /\+\+ .*<nvpair id="(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-standby" name="(?<name>standby)" value="(?<value>\w+)"/,
+    ),
+    line(
+      'attribute',
+      /\+ .*nvpair\[@id='(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-(?<name>standby)'\]: +@value=(?<value>\w+)/,
+    ),
+    line('attribute', /-- \S+nvpair\[@id='(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-(?<name>standby)'\]$/, {
+      value: 'removed',
+    }),
     line(
       'attribute',
       /Transition (?:\d+ )?aborted by (?<node>nodes-\d+)-\w+ doing \w+ (?<name>standby|maintenance)=(?<value>\w+)/,
@@ -174,6 +192,8 @@ export const pacemaker: Wordings = {
     line('configured', /Transition (?:\d+ )?aborted by .*?(?<name>drbd-fence-by-handler-[\w.-]*\w)/),
     line('configured', /Transition (?:\d+ )?aborted by .*?(?<name>cli-(?:ban|prefer)-[\w.-]*\w)/),
     line('configured', /Transition (?:\d+ )?aborted.*(?:Configuration|Non-status) change/),
+    // Pacemaker 3 logs no more than this at the level notice if pcs or crmsh has replaced the configuration.
+    line('configured', /Populating nodes and starting an election after \S+ event triggered by/),
     line('node-shutdown', /Scheduling (?:Node <node> for shutdown)/),
     line('node-shutdown', /Scheduling shutdown of node <node>/),
     line('node-shutdown', /(?:Actions: |\* )Shutdown <node>$/),

@@ -32,7 +32,7 @@ crmd WARN: rsc_op 5: web_start_0 on beta timed out ⇒ operation-timeout: start 
 crmd error: Operation web_monitor_60000 (node=beta, call=4, status=4, cib-update=6, confirmed=false) Error ⇒ operation-failed: on beta
 pengine WARN: Processing failed op web_last_failure_0 on beta: unknown error (1) ⇒ failure-counted: web has a fail count on beta
 pengine notice: Hard error - web_monitor_0 failed with rc=5: Preventing web from re-starting on beta ⇒ barred: from beta
-pengine ERROR: Hard error - web_start_0 failed with rc=6: Preventing web from re-starting anywhere in the cluster ⇒ barred: from any node
+pengine ERROR: Hard error - web_start_0 failed with rc=6: Preventing web from re-starting anywhere in the cluster ⇒ barred: from all nodes
 pengine info: web has failed INFINITY times on beta ⇒ failure-counted: INFINITY on beta
 pengine notice: Move resource web (Started alpha -> beta) ⇒ planned: web from alpha to beta
 pengine notice: Stop resource web (beta) ⇒ planned: web on beta
