@@ -27,9 +27,9 @@ export const operationAccount: Narrator = (period, state, general) => {
   const again = `The cluster decided at least ${recoveries.length} times to recover it, last${timed('at', recoveries.at(-1))}: it fails again${period.relapses > 0 ? '' : ', or its recovery does not finish'}.`
   const failedStop =
     'After a failed stop the cluster by default fences the node, or without fencing blocks the resource.'
-  const [, elsewhere] = failures.find(({ from }) => from[0] === main)?.from ?? []
-  const isNew = (one: Fact) => one.node === elsewhere?.node && !said.from.some(({ reason }) => reason === one.reason)
-  const other = agents.flatMap(one => one.facts).find(isNew)
+  const elsewhere = failures.find(({ from }) => from[0] === main)?.from.slice(1, 2) ?? []
+  const there = agentMessages(agents, elsewhere, elsewhere[0]?.node).from
+  const other = there.find(one => one.kind.startsWith('agent-') && !said.from.some(own => own.reason === one.reason))
   const { advice = [], ...reasons } = reasonsFor(main, first, [said, say`Besides, ${other}.`], state)
   const done = state.all('operation-done', { resource }, first.at, (end ?? last).at)
   return {
@@ -73,7 +73,7 @@ function reasonsFor(main: Fact, first: Fact, [said, besides]: [Claim, Claim], st
   const earlier = first.action !== action && meaningOfResult(first.action, resultOf(first).reason ?? first.value).trim()
   const warnings = state.all('agent-warning', { resource, host: node }, at - minute, at)
   const meant = meaning && claim(`${meaning} ${usual?.text ?? ''}`.trim(), main)
-  const reasons = [earlier && claim(earlier, first), meant, quoting('Before that, the agent warned', warnings), besides]
+  const reasons = [earlier && claim(earlier, first), meant, quoting('Before that, the agent warned', warnings)]
   return { reasons, usually: usual?.text, advice: [read] }
 }
 
@@ -169,10 +169,10 @@ function isAbout({ first: { kind, resource, name, host } }: Period, { first, fac
 }
 
 /** Quotes what the agent logged during the failed operations, and the reasons in their results. */
-function agentMessages(agents: readonly Period[], failures: readonly Fact[]): Claim {
-  const isOf = ({ at, action }: Fact, failure: Fact) =>
-    at >= failure.at - 2 * minute && at <= failure.at + 2 * second && (action ?? failure.action) === failure.action
-  const logged = agents.flatMap(({ facts }) => facts).filter(one => failures.some(failure => isOf(one, failure)))
+function agentMessages(agents: readonly Period[], failures: readonly Fact[], node?: string): Claim {
+  const isOf = ({ at, action }: Fact) =>
+    failures.some(one => at >= one.at - 2 * minute && at <= one.at + 2 * second && (!action || action === one.action))
+  const logged = agents.flatMap(one => ((node ?? one.node) === one.node ? one.facts : [])).filter(isOf)
   const given = failures.filter(({ kind }) => kind !== 'operation-timeout')
   return quoting(lead(logged[0]), [...logged, ...given], one => (given.includes(one) ? resultOf(one).why : one.reason))
 }
