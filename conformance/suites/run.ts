@@ -14,6 +14,7 @@ import { cibTexts } from './cib-texts/suite.ts'
 import { commandLine } from './command-line/suite.ts'
 import { corosyncConf } from './conf/suite.ts'
 import { corosyncIpc } from './corosync-ipc/suite.ts'
+import { debianIncidents } from './debian-incidents/suite.ts'
 import { explain } from './explain/suite.ts'
 import { failovers, failoversLive } from './failovers/suite.ts'
 import { findings } from './findings/suite.ts'
@@ -86,6 +87,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   logs,
   'posted-logs': postedLogs,
   incidents,
+  'debian-incidents': debianIncidents,
   failovers,
   'failovers-live': failoversLive,
   injected,

@@ -1,0 +1,130 @@
+/** What the first five lines must say about an incident. */
+export interface Expected {
+  /** What was done to the cluster. */
+  readonly fault: string
+  readonly has: RegExp
+  readonly never?: RegExp
+}
+
+/** Each name is that of a folder with the files that an operator might send. */
+export const expected: Readonly<Record<string, Expected>> = {
+  'apache-configuration': {
+    fault: 'A virtual host needs a module that is not loaded.',
+    has: /start of WebSite on web01 failed.*Invalid command 'SSLEngine'.*Over: No/,
+  },
+  'primary-power-loss': {
+    fault: 'The primary of PostgreSQL loses power.',
+    has: /pg-a was fenced.*lost contact with pg-a.*Over: Yes.*pgsqld was promoted on pg-b/,
+    never: /st-pg/,
+  },
+  'fence-password': {
+    fault: 'A node loses power, and the fence device has a wrong password.',
+    has: /failed to fence lb1.*Authentication failed.*not recovered until it is fenced/,
+  },
+  'planned-reboot': {
+    fault: 'There is no fault: a node is put into standby and rebooted.',
+    has: /^What: No fault.*srv-app2 is in standby.*Over: Yes/,
+    never: /printed/,
+  },
+  'two-failed-starts': {
+    fault: 'The port of nginx is taken on one node, and its log folder is missing on the next.',
+    has: /Address already in use.*on portal3 .*No such file.*Over: No/,
+    never: /apachectl/,
+  },
+  'switch-mtu': {
+    fault: 'A switch port drops large frames.',
+    has: /erp-n3 was fenced.*points to the network.*retransmit list/,
+  },
+  'leftover-ban': {
+    fault: 'A move has left a ban, and the other node is put into standby.',
+    has: /stop p_ip.*cli-ban-g_front-on-mx-b.*standby of mx-a.*Over: No/,
+  },
+  'busy-unmount': {
+    fault: 'A backup keeps a file system busy during its stop.',
+    has: /nas01 was fenced.*stop of share_fs.*target is busy/,
+    never: /asked for it/,
+  },
+  'second-link': {
+    fault: 'The second link of one node fails twice.',
+    has: /Link 1 from kv\d to kv2 went down.*No loss of a node.*Over: No recognised line/,
+  },
+  maintenance: {
+    fault: 'There is no fault: maintenance is switched on and off, and the resources are probed again.',
+    has: /^What: No fault.*Over: Yes.*No other incident/,
+  },
+  'other-authkey': {
+    fault: 'One node is restarted with a new authkey.',
+    has: /bill03 started, and had no quorum.*Why: .*another authkey.*Over: No/,
+  },
+  'crashing-unit': {
+    fault: 'A service crashes until it reaches its migration threshold.',
+    has: /threshold on ord-app1.*SEGV.*Over: Yes.*started on ord-app2/,
+  },
+  'full-disk': {
+    fault: 'The shared file system of PostgreSQL is full.',
+    has: /start of pg_db on db1 timed out.*No space left.*Over: No/,
+    never: /PG_VERSION|The output has/,
+  },
+  'fence-race': {
+    fault: 'The network between two nodes fails, and each fences the other.',
+    has: /possibly both were fenced.*points to the network.*pcmk_delay_base/,
+  },
+  'enabled-unit': {
+    fault: 'systemd starts a resource at the boot of the passive node.',
+    has: /jobrunner may be active on 2 nodes.*at boot.*Over: Yes/,
+  },
+  'new-address': { fault: 'There is no fault: a resource is added.', has: /nothing wrong/ },
+  'qnetd-down': {
+    fault: 'The host of qnetd loses power, and then one of two nodes is stopped.',
+    has: /br-node1 lost quorum.*could not reach qnetd.*br-node2 was asked to shut down/,
+    never: /as a member/,
+  },
+  'missing-interface': {
+    fault: 'An address is given an interface that does not exist.',
+    has: /start of lan_vip on gw2 failed.*said "\[findif\] failed".*Over: No/,
+    never: /\/cib\//,
+  },
+  'planned-switchover': {
+    fault: 'There is no fault: the promoted node of Redis is put into standby.',
+    has: /^What: No fault.*"pcs node standby redis-b".*promoted on redis-a/,
+    never: /no-such-master/,
+  },
+  'killed-scheduler': {
+    fault: 'The scheduler is killed.',
+    has: /pacemaker-schedulerd on vm-101 terminated with signal 9.*Over: Yes/,
+  },
+  'killed-in-maintenance': {
+    fault: 'nginx is killed while the cluster is in maintenance.',
+    has: /shop_nginx on shop-fe2.*9\/KILL.*Over: No.*management is disabled/,
+  },
+  'remote-power-loss': {
+    fault: 'A remote node loses power.',
+    has: /worker7 was fenced.*remote node worker7 was lost.*render-api was started on ctl1/,
+  },
+  'silent-gateway': {
+    fault: 'The only target of the ping agent stops answering.',
+    has: /pingd of rtr-b was set to 0.*stop vip.*Over: No/,
+  },
+  'lone-boot': {
+    fault: 'Of two nodes, only one boots after a power loss.',
+    has: /hv-east started, and had no quorum.*wait_for_all.*Over: No/,
+  },
+  'unmapped-node': {
+    fault: 'A node that pcmk_host_map lacks is cut off.',
+    has: /no fence device could fence lab-s3.*points to the network.*pcmk_host_map/,
+  },
+  'slow-start': {
+    fault: 'A service needs longer to start than its timeout allows.',
+    has: /start of tracker on tracker02 timed out after 15 s.*Over: No/,
+    never: /The output has/,
+  },
+  'banned-promotion': {
+    fault: 'The promoted role is banned on one node, and the other is put into standby.',
+    has: /sql01 is in standby.*No instance of pgsqld-clone is promoted.*cli-ban-pgsqld-clone-on-sql02/,
+    never: /Over: Yes/,
+  },
+  'paused-corosync': {
+    fault: 'corosync is paused for 12 s, and its node reboots before the fencing is reported.',
+    has: /api-1 was fenced.*Pacemaker shut down on api-1.*not scheduled for 12 s/,
+  },
+}
