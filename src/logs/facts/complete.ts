@@ -48,6 +48,13 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
     }
     // Two updates within one second are refused too, and a small step of the clock soon passes.
     if (kind === 'clock-behind') return (Number(one.count) - Number(one.value)) * second > minute ? one : []
+    // A node whose controller has ended is still a member.
+    if (
+      kind === 'node-lost' &&
+      one.name &&
+      near('daemon-died', one, -5 * second, second).some(died => died.node === node)
+    )
+      return []
     // A node may log itself as lost when it stops.
     if (kind === 'node-lost' && node === host) return []
     // Without the name of the host, only the next error tells that.

@@ -77,11 +77,11 @@ function causeOfDecision(decision: Fact, state: State, obstacles: readonly Aspec
     ...state.current(obstacles, at, minute),
     ...recent('fencing', 5 * minute).filter(isOwn),
     ...recent('operation', 5 * minute).filter(({ first }) => first.resource === resource),
+    ...recent('active-twice'),
     ...recent('switched-off').filter(isOwn),
     ...state.current(['unfit', 'shutdown'], at, minute).filter(isOwn),
     ...state.current(['membership', 'remote'], at, reaction).filter(isOwn),
     ...recent('ban').filter(({ first }) => first.resource?.includes(resource ?? '')),
-    ...recent('active-twice'),
     ...recent('quorum').filter(one => one.node === host && !one.end),
     ...(['operation', 'fencing', 'ticket', 'switched-off'] as const).flatMap(aspect => recent(aspect).slice(-1)),
   ][0]

@@ -120,3 +120,18 @@ test('both sides of a split may have been fenced if the winner starts again too'
   expect((await answersTo(`${race}\n${restart}`, ofBeta))[0]).toMatch(/possibly both were fenced/)
   expect((await answersTo(race, ofBeta))[0]).not.toMatch(/possibly both were fenced/)
 })
+
+test('a node whose controller has died is not reported as lost', async () => {
+  const died = journal('00:00 pacemakerd warning: pacemaker-controld[5] terminated with signal 9 (Killed)')
+  const seen = journal('00:00 pacemaker-controld notice: Our peer on the DC (alpha) is dead').replace('alpha', 'beta')
+  expect(await answersTo(died, seen)).toEqual([expect.stringMatching(/^pacemaker-controld on alpha terminated/)])
+})
+
+test('the recovery of a resource that was active twice is not blamed on an earlier shutdown', async () => {
+  const lines = [
+    "00:00 pacemakerd notice: Caught 'Terminated' signal",
+    '00:05 pacemaker-schedulerd error: systemd resource shop might be active on 2 nodes (attempting recovery)',
+    plan('00:05', 'Move shop ( alpha -> beta )'),
+  ]
+  expect((await answersTo(journal(lines.join('\n')))).join()).not.toMatch(/because alpha was asked to shut down/)
+})

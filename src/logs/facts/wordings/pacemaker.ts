@@ -1,5 +1,9 @@
 import type { Wordings } from '../fact.ts'
+import { fencingLines } from './pacemaker-fencing.ts'
 import { line } from './pacemaker-line.ts'
+
+/** The other nodes also log these lines if only the controller of a node has ended. */
+const ofController = { name: 'pacemaker-controld' }
 
 /** The messages of Pacemaker 1.1, 2 and 3. */
 export const pacemaker: Wordings = {
@@ -69,7 +73,7 @@ export const pacemaker: Wordings = {
     // On other nodes, only the CIB's record has the reason.
     line(
       'agent-error',
-      /\+\+ \S+ +<lrm_rsc_op id="\S+_last_failure_0" operation_key="<operation>".* exit-reason="(?<reason>[^"]+)" on_node="<node>"/,
+      /\+\+ \S+ +<lrm_rsc_op id="\S+_last_failure_0" operation_key="<operation>".* exit-reason="(?<reason>[^" ]+ [^"]+)" on_node="<node>"(?!.* op-status="[1-9])/,
     ),
     // A hyphen joins the node and the resource, and both may contain one. `completed` finds the right split.
     line('agent-error', /(?<value>[^\s-]+)-<operation>:\d+ \[ .*?ocf-exit-reason:(?<reason>.*?)(?:\\n| \]$|$)/),
@@ -200,8 +204,12 @@ export const pacemaker: Wordings = {
     line('node-shutdown', /Setting shutdown\[<node>\](?: in \S+)?: \S+ -> [1-9]/),
     line('node-shutdown', /Creating shutdown request for <node>/),
     line('node-shutdown', /do_shutdown of (?:peer )?<node> (?:\(op \d+\) )?is complete/),
-    line('node-lost', /Our (?:DC|peer on the DC) (?:node )?\(<node>\) (?:left the cluster|is dead)/),
-    line('node-lost', /(?:Stonith|Fencing)\/shutdown of (?:node )?<node> (?:not matched|was not expected)/),
+    line('node-lost', /Our (?:DC|peer on the DC) (?:node )?\(<node>\) (?:left the cluster|is dead)/, ofController),
+    line(
+      'node-lost',
+      /(?:Stonith|Fencing)\/shutdown of (?:node )?<node> (?:not matched|was not expected)/,
+      ofController,
+    ),
     line('remote-lost', /(?:Lost connection to Pacemaker Remote node|Unexpected disconnect on remote-node) <node>/),
     line(
       'inquorate',
@@ -265,69 +273,7 @@ export const pacemaker: Wordings = {
     line('inquorate', /(?:Membership \d+: q|Q)uorum still lost/),
     line('quorum-gained', /(?:Membership \d+: q|Q)uorum acquired/),
     line('load', /(?:High|Extreme) (?<name>\w+ load) detected: (?<value>\d+(?:\.\d)?)/),
-    line('fence-wanted', /(?:Cluster node|Remote node|Node) <node> will be fenced(?::| because) (?<reason>.*)/),
-    line('fence-wanted', /(?:Actions: |\* )Fence \((?:reboot|off)\) <node> '(?<reason>.*)'/),
-    line('fence-wanted', /Scheduling [Nn]ode <node> for (?:STONITH|fencing)/),
-    // The request had already ended, and the late result may be a success.
-    line(undefined, /Operation .*: Result arrived too late/),
-    line('unfenced', /Operation '?on'? (?:of|targeting) <node> (?:by|on) .*: OK/),
-    line('unfenced', /<node> was (?:successfully )?unfenced by/),
-    line(
-      'unfence-failed',
-      /Unfencing of <node> by \S+ failed(?: \(|: )(?<reason>.*?)(?:\) with exit status \d+| \(-?\d+\))$/,
-    ),
-    // The action `on` gives a node access to storage again.
-    line('unfence-failed', /Operation '?on'? (?:of|targeting) <node> .*: (?<reason>(?:Error|No|Time|Generic).*)/),
-    line(undefined, /.*(?:\(on\)|'on'|(?:Operation|Executing|Delaying) on )/),
-    line('fence-requested', /Executing (?:reboot|off|poweroff) fencing operation \(\d+\) on <node>/),
-    line('fence-requested', /Requesting (?:peer )?fencing \(\w+\) (?:of|targeting) (?:node )?<node>/),
-    line('fence-requested', /Initiating remote operation (?:reboot|off) for <node>/),
-    line('fence-requested', /Requesting that \S+ perform '(?:reboot|off)' action targeting <node>/),
-    line('fence-requested', /Client <client> wants to fence \(\w+\) <node>/),
-    // A mere query, such as `stonith_admin --list`, logs this with the action `off`.
-    line('fence-requested', /\S+ (?:is (?:not )?eligible to|can(?: ?not)?) fence \(reboot\) <node>/),
-    line('fence-delayed', /Delaying '?\w+'? action targeting <node> (?:on|using) <device> for (?<span>\d+m?s)/),
-    line('fence-awaited', /Waiting (?<span>\d[\w.]*) for <node> to self-fence/),
-    line('fenced', /Self-fencing \(\w+\) by <node> for <client> assumed complete/, { by: 'its own watchdog' }),
-    line('fenced', /Received manual confirmation that <node> (?:is|has been) fenced/, { by: 'a human' }),
-    line(
-      'device-failed',
-      /Operation '(?:reboot|off)' targeting <node> using <device> (?<reason>could not be executed.*)/,
-    ),
-    line('no-device', /Couldn't find anyone to fence (?:\(\w+\) )?<node>/),
-    // The node that runs the agent logs only this until the next ring has formed. The fencing may need more devices.
-    line(
-      'fence-requested',
-      /Operation '(?:reboot|off)' \[\d+\] .*?(?:targeting|for host) <node> (?:using|with device) <device> returned:? 0\b/,
-    ),
-    // The controller logs this after an unfencing too. `completed` retains it only where a fencing is open.
-    line('fence-passed', /(?:Stonith|Fence) operation \d+ for <node> passed/),
-    line('fence-passed', /Fencing update \d+ for <node>: complete/),
-    line(undefined, /Operation '\w+' \[\d+\].* returned:? 0\b/),
-    line(
-      'fence-agent-error',
-      /Operation '(?:monitor|list|status)' \[\d+\] (?:using|for device) <device> (?<reason>(?:could not be executed|returned).*)/,
-    ),
-    line(
-      'device-failed',
-      /Operation '(?:reboot|off)' \[\d+\] .*?(?:targeting|for host) <node> (?:using|with device) <device> (?<reason>.*)/,
-    ),
-    line(
-      'fenced',
-      /Operation '?(?:reboot|off|poweroff)'? (?:of|targeting) <node> (?:by|on) (?:unknown node|(?<by>a human|\S+)) for <client>(?: \(merged\))?: (?:OK|complete)/,
-    ),
-    line('no-device', /Operation '?(?:reboot|off)'? (?:of|targeting) <node> .*(?:No such device|No fence device)/),
-    line(
-      'fence-failed',
-      /Operation '?(?:reboot|off)'? (?:of|targeting) <node> (?:(?:by|on) .*? )?for <client>: (?!OK|complete)(?<reason>[A-Z][a-z].*?)(?: \(complete\))?$/,
-    ),
-    line('fenced', /Peer <node> was terminated \(\w+\) by (?<by>a human|the cluster|\S+) (?:on behalf of <client>:)?/),
-    line('no-device', /Peer <node> was not terminated .*(?:No such device|No fence device)/),
-    line('fence-failed', /Peer <node> was not terminated .*?: (?<reason>.*?)(?: \(ref=.*)?$/),
-    line('fence-failed', /(?:Stonith|Fence) operation \d+ for <node> failed(?: \(|: )(?<reason>[^()]*?)(?:\)| \()/),
-    line('fence-given-up', /Too many failures \((?<count>\d+)\) to fence <node>/),
-    line('fence-given-up', /Too many failures to fence <node> \((?<count>\d+)\)/),
-    line('fenced-alive', /We were all?egedly just fenced by <by>/),
+    ...fencingLines,
     line(
       'cluster-shutdown',
       /(?:Shutting cluster down because|Pacemaker child process .* no longer wishes to be respawned)/,
@@ -359,6 +305,7 @@ export const pacemaker: Wordings = {
       value: 'the section `quorum` of corosync.conf, with `muster check`',
     }),
     // Warnings and errors that come with every start, or that only repeat another line.
+    line(undefined, /Connection to \S+ IPC failed/),
     line(undefined, /Continuing but NOT using CIB from .*: No such file or directory/),
     line(undefined, /Calculated [Tt]ransition|Transition \d+ \(Complete|Could not sync CIB from .*Update was older/),
     line(
