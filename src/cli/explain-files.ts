@@ -1,5 +1,6 @@
 import { constraintTroubles } from '../advise/status/constraints.ts'
 import { isMessage } from '../advise/status/messages.ts'
+import { type Placements, stoppedIn, withPlacements } from '../advise/status/placements.ts'
 import { placementText, sortedTroubles, troublesIn } from '../advise/status/status.ts'
 import type { StatusText } from '../advise/status/trouble.ts'
 import { shellWord } from '../core/shell.ts'
@@ -15,6 +16,7 @@ import { hasUnnamedFact } from '../logs/facts/unnamed.ts'
 import { reportDiagnosis, reportRoutine } from '../logs/report/text.ts'
 import { type InputSources, withReplays } from './conform/replays.ts'
 import { conformSupport } from './conform/support.ts'
+import { newestCib } from './shared/newest-cib.ts'
 import { logFileOf, readLogSources } from './shared/read-logs.ts'
 import { refuse } from './shared/refuse.ts'
 
@@ -58,6 +60,7 @@ async function explain(
   const logs: string[] = []
   const statuses: StatusText[] = []
   const configurations: StatusText[] = []
+  const cibs: string[] = []
   let isAllRead = true
   let isPartial = false
   // A post may have all three kinds in one file.
@@ -74,6 +77,7 @@ async function explain(
       (isStatus(text) || hasStatus(file) || isOutput()) && statuses.push({ file: nameOf(file), text }),
       configurationLine.test(text) && configurations.push({ file: nameOf(file), text }),
     ]
+    if (/^\s*(?:<\?xml.*\s*)?<cib\s/.test(text) && text.includes('<node_state ')) cibs.push(file)
     isAllRead &&= kinds.some(Boolean)
     isPartial ||= !kinds.some(Boolean) && named.includes(argument) && head.length > 0
     // An archive has files that are empty or of no use here.
@@ -82,8 +86,10 @@ async function explain(
   }
   const tellers = await readLogSources(logs.map(logFileOf), undefined, nameOf, [], 'separately')
   if (typeof tellers === 'string') return refuse(tellers)
-  const incident = await withReplays(diagnose(tellers, { statuses, configurations }), tellers, sources)
-  const now = sortedTroubles([...troublesIn(statuses), ...constraintTroubles(configurations)])
+  const troubles = troublesIn(statuses)
+  const placements = await placementsOf(stoppedIn(troubles), cibs)
+  const incident = await withReplays(diagnose(tellers, { statuses, configurations, placements }), tellers, sources)
+  const now = sortedTroubles([...withPlacements(troubles, placements), ...constraintTroubles(configurations)])
   const [configuration] = logs.length + statuses.length === 0 ? configurations : []
   const found =
     configuration && now.length === 0
@@ -97,6 +103,13 @@ async function explain(
     : report.trimEnd() || 'No answer: no event or fault was recognised in these files.'
   process.stdout.write(`${options.json ? JSON.stringify({ version: 1, incident, now }, null, 2) : text}\n`)
   return report === '' ? 2 : 0
+}
+
+/** Finds out from the newest CIB why resources are stopped. The scheduler is loaded only if it is needed. */
+async function placementsOf(stopped: readonly string[], cibs: readonly string[]): Promise<Placements> {
+  const newest = newestCib(cibs)
+  if (!newest || stopped.length === 0) return new Map()
+  return (await import('./explain-placements.ts')).placementsIn(newest, stopped)
 }
 
 function isStatus(text: string): boolean {

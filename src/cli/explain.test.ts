@@ -355,3 +355,24 @@ test.each([
   const status = `root@${host}:~# corosync-qdevice-tool -s\nQdevice information\nNode ID: 1\nQdevice-net information\nState: Connected`
   expect((await explain(log, put('status.txt', status))).text).toMatch(answer)
 })
+
+test('the scheduler says why a resource is stopped, unless the CIB would start it', async () => {
+  const cib = (
+    score: string,
+  ) => `<cib validate-with="pacemaker-3.9" epoch="1" num_updates="1" admin_epoch="0" have-quorum="1">
+<configuration><crm_config><cluster_property_set id="o"><nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<nodes><node id="1" uname="alpha"/></nodes>
+<resources><primitive id="web" class="ocf" provider="heartbeat" type="apache"/></resources>
+<constraints><rsc_location id="not-here" rsc="web" node="alpha" score="${score}"/></constraints></configuration>
+<status><node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>`
+  const lines = [
+    'Current DC: alpha - partition with quorum',
+    'Online: [ alpha ]',
+    ' web (ocf::heartbeat:apache): Stopped',
+  ]
+  const status = put('stopped.txt', lines.join('\n'))
+  expect((await explain(status, put('banned.xml', cib('-INFINITY')))).text).toMatch(
+    /^What: .*web runs nowhere: .*not-here/,
+  )
+  expect((await explain(status, put('allowed.xml', cib('0')))).text).toMatch(/^What: .*not shown as disabled: web/)
+})

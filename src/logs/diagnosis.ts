@@ -1,7 +1,6 @@
-import type { StatusText } from '../advise/status/trouble.ts'
 import { duration } from './duration.ts'
 import { type Fact, isMarker } from './facts/fact.ts'
-import { configurationFacts, statusFacts } from './facts/present.ts'
+import { type Present, presentFacts } from './facts/present.ts'
 import { timelineOf } from './facts/timeline.ts'
 import { withWriters } from './facts/writers.ts'
 import { distinctBy } from './grouped.ts'
@@ -35,24 +34,18 @@ export interface Diagnosis {
   readonly dropped: number
 }
 
-/** The status outputs and configurations that are given with the logs. */
-export interface Present {
-  readonly statuses?: readonly StatusText[]
-  readonly configurations?: readonly StatusText[]
-}
-
 const ofMembership =
   /^(?:membership|shutdown|token|packets|flapping|link|stall|unsynchronised|corosync|mtu|foreign|no-ring|alone)$/
 
 /** The whole pipeline: the facts of all inputs are folded into a state, whose incidents are explained in checked statements. */
-export function diagnose(tellers: readonly Teller[], { statuses = [], configurations = [] }: Present = {}): Diagnosis {
+export function diagnose(tellers: readonly Teller[], present: Present = {}): Diagnosis {
   const files = [...new Set(tellers.flatMap(({ logs }) => logs.map(log => log.facts)))]
   const rings = ringTellers(tellers)
   const writers = rings.flatMap(({ node, known, logs }) =>
     logs.map(({ text, host, from, until }) => ({ file: text.file, host, id: known ? node : undefined, from, until })),
   )
   const logged = files.flatMap(({ facts }) => withWriters(facts, writers))
-  const { facts, ids, offsets } = timelineOf(logged, [...statusFacts(statuses), ...configurationFacts(configurations)])
+  const { facts, ids, offsets } = timelineOf(logged, presentFacts(present))
   const state = new State(facts)
   const { incidents, unexplained } = incidentsIn(state)
   const answers = incidents.map(one => answerOf(one, state))

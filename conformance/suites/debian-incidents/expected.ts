@@ -127,4 +127,99 @@ export const expected: Readonly<Record<string, Expected>> = {
     fault: 'corosync is paused for 12 s, and its node reboots before the fencing is reported.',
     has: /api-1 was fenced.*Pacemaker shut down on api-1.*not scheduled for 12 s/,
   },
+  'killed-corosync': {
+    fault: 'corosync is killed.',
+    has: /tkt02 was fenced.*corosync on tkt02 was ended by signal KILL.*Over: Yes/,
+  },
+  'planned-move': {
+    fault: 'There is no fault: a group is moved, and the constraint is cleared.',
+    has: /^What: No fault.*cli-prefer-g_cms.*Over: Yes/,
+  },
+  'old-configuration': {
+    fault: 'A node is started with an older corosync.conf.',
+    has: /config_version 7, and the others have 8.*Over: No/,
+  },
+  firewall: {
+    fault: 'A firewall that is enabled at boot drops the packets of corosync.',
+    has: /pay-app2 was fenced.*firewalls/,
+    never: /was back/,
+  },
+  'full-cib-disk': { fault: 'The file system of the CIB is full.', has: /No space left on device.*df -h/ },
+  colocation: {
+    fault: 'A colocation leaves a resource no node.',
+    has: /not shown as disabled: reportd.*rep-01 is in standby/,
+  },
+  'stopped-by-hand': {
+    fault: 'A managed unit is stopped with systemctl, and others are ordered after it.',
+    has: /restart storefront and store-ip.*"systemctl stop redis-server".*Over: Yes/,
+  },
+  'expired-failure': {
+    fault: 'An address is removed by hand, and its failure expires.',
+    has: /monitor of sip_ip on sbc1 failed.*started on sbc2.*from sbc2 to sbc1/,
+  },
+  'planned-stop': {
+    fault: 'There is no fault: the cluster is stopped and started on the DC.',
+    has: /nothing wrong.*mq-1 was asked to shut down/,
+  },
+  'blocked-stop': {
+    fault: 'A stop times out, and fencing is disabled.',
+    has: /stop of ocrd on ocr1 timed out.*blocks the resource.*Over: No/,
+  },
+  'missing-agent': {
+    fault: 'An agent is installed on only one node.',
+    has: /Not installed.*resource agent itself is missing.*Over: No/,
+  },
+  'on-fail-fence': {
+    fault: 'A unit whose monitor has on-fail=fence is stopped by hand.',
+    has: /hr-web2 was fenced.*on-fail=fence.*monitor of hr_nginx/,
+  },
+  'mariadb-option': {
+    fault: 'An option of MariaDB is misspelt.',
+    has: /unknown variable 'max_conections=500'.*Over: No/,
+    never: /nonexistent/,
+  },
+  'repaired-bind': {
+    fault: 'The configuration of BIND has a mistake, which is then repaired.',
+    has: /named.conf.local:7: missing ';'.*Over: Yes/,
+    never: /built with/,
+  },
+  'killed-primary': {
+    fault: 'The primary of PostgreSQL is killed.',
+    has: /pgsqld on core-db1 failed.*probably crashed.*Over: Yes/,
+    never: /accepting connections/,
+  },
+  'split-without-fencing': {
+    fault: 'The network between two nodes fails for 20 s, and fencing is disabled.',
+    has: /active on 2 nodes.*Why: .*were partitioned.*Over: Yes/,
+  },
+  failback: {
+    fault: 'A preferred node is rebooted in order, and its group returns.',
+    has: /^What: No fault.*git01 had joined.*resource-stickiness/,
+  },
+  'node-health': {
+    fault: 'A disk that SysInfo watches is nearly full.',
+    has: /#health_disk of enc2 was set to red.*move enc-ip/,
+  },
+  'no-capacity': {
+    fault: 'A node loses power, and the others lack the capacity for its resource.',
+    has: /calc-b was fenced.*Over: No.*no room for it/,
+  },
+  'two-faults': {
+    fault: 'A link fails, and HAProxy is restarted without its certificate.',
+    has: /ing_haproxy.*www-2027.pem.*Over: Yes.*Link 0/,
+  },
+  refresh: { fault: 'There is no fault: all resources are probed again.', has: /nothing wrong/ },
+  'manual-fencing': {
+    fault: 'An operator fences a healthy node.',
+    has: /idp3 was fenced.*stonith_admin asked for it/,
+    never: /lost contact/,
+  },
+  'planned-restart': {
+    fault: 'There is no fault: the whole cluster is stopped and started.',
+    has: /^What: No fault.*shutting down/,
+  },
+  'frozen-apache': {
+    fault: 'Apache is paused for 17 s.',
+    has: /monitor of bi-web on bi-sql1 timed out.*restart etl.*Over: Yes/,
+  },
 }

@@ -2,6 +2,7 @@ import { shellWord } from '../../core/shell.ts'
 import { isInfinite, meaningOfInfinity, meaningOfResult, usualCauseOf } from '../../formats/agent-results.ts'
 import { some } from '../cib/finding.ts'
 import { edgesOf } from '../cib/graph.ts'
+import { stoppedLead } from './placements.ts'
 import { plannedStart } from './simulation.ts'
 import { about, type Trouble, trouble } from './trouble.ts'
 import {
@@ -191,7 +192,7 @@ export function idleTroubles(view: View): readonly Trouble[] {
   const stopped = down.filter(one => !(hasOwnEntry && isDevice(one)))
   const next = `${why} ${shellWord(stopped[0]?.resource ?? '')}`
   return [
-    ...report('open', stopped, 'Stopped, and not shown as disabled', stopped[0] && causeOfStop(view), next),
+    ...report('open', stopped, stoppedLead, stopped[0] && causeOfStop(view), next),
     ...report(
       'open',
       instances.filter(one => one.words.includes('ORPHANED') && !isStopped(one) && !one.set),

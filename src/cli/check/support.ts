@@ -1,8 +1,9 @@
 import { statusText, troublesIn, verdictOf } from '../../advise/status/status.ts'
 import { contentsOf } from '../../formats/input/archive.ts'
 import { textIn } from '../../formats/input/decoded.ts'
-import { bytesOf, decompressedHeadOf } from '../../formats/input/files.ts'
+import { bytesOf } from '../../formats/input/files.ts'
 import { type SupportKind, supportKind } from '../../formats/input/support.ts'
+import { newestCib } from '../shared/newest-cib.ts'
 import { refuse } from '../shared/refuse.ts'
 import { exitCodes, misuse } from '../shared/verdict-code.ts'
 import { reportStatus } from './status.ts'
@@ -34,7 +35,7 @@ export async function checkSupport(
       problems.push(`${other.file} differs from ${first?.file}, and only that is checked`)
   for (const one of problems.slice(0, 20)) process.stderr.write(`muster: ${one}\n`)
   const configured = sbds.filter(one => /^\s*SBD_/m.test(one.text))
-  const chosen = [newest(of('cib')), confs[0]?.file, configured[0]?.file].flatMap(one => one ?? [])
+  const chosen = [newestCib(of('cib')), confs[0]?.file, configured[0]?.file].flatMap(one => one ?? [])
   if (chosen.length + statuses.length === 0)
     return refuse(`${given.join(', ')} has no CIB, corosync.conf or status; for its logs use muster conform`)
   const codes = [problems.length > 0 ? exitCodes.incomplete : 0]
@@ -49,14 +50,4 @@ export async function checkSupport(
 
 function settingsIn(text: string): string {
   return text.replace(/^[ \t]*#.*/gm, '').replace(/\s+/g, '')
-}
-
-/** Selects the CIB with the highest version, in Pacemaker's order. The copy on disk has no status, and `num_updates` 0. */
-function newest(cibs: readonly string[]): string | undefined {
-  const versions = cibs.map(file => {
-    const head = textIn(decompressedHeadOf(file, 4_096))
-    const parts = ['admin_epoch', 'epoch', 'num_updates'].map(name => new RegExp(`\\s${name}="(\\d+)"`).exec(head)?.[1])
-    return { file, version: parts.map(one => (one ?? '').padStart(12, '0')).join('') }
-  })
-  return versions.sort((a, b) => b.version.localeCompare(a.version))[0]?.file
 }

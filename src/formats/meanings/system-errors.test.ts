@@ -3,6 +3,8 @@ import { systemErrorIn, systemErrors } from './system-errors.ts'
 
 /** One composed message for each row, in the order of the table. */
 const samples: readonly string[] = [
+  'Not running (inactive)',
+  'Not installed (shop: No such file or directory)',
   'shop.service: Main process exited, code=dumped, status=11/SEGV',
   'shop.service: Main process exited, code=killed, status=9/KILL',
   'copy to birch: Host key verification failed.',

@@ -12,6 +12,16 @@ function httpStatus(code: string, phrase: string): RegExp {
 /** The errors of the system and of common tools, which mean the same in any program. The first that matches applies. */
 export const systemErrors: readonly SystemError[] = [
   [
+    /^[Nn]ot running \(inactive\)$/,
+    'systemd has the unit as stopped, and not as failed. Usually something outside the cluster stopped it, or the service exited without an error.',
+    'Read the journal of that unit for what stopped it, and stop or restart it only through the cluster.',
+  ],
+  [
+    /^[Nn]ot installed \((?:[\w./-]+: )?No such file or directory\)$/,
+    'Usually the file of the resource agent itself is missing on that node.',
+    'Install the agent on that node, or ban the resource from it with `resource-discovery=never`.',
+  ],
+  [
     /code=(?:killed|dumped), status=\d+\/(?:SEGV|ABRT|BUS|ILL|FPE)/,
     'That signal means that the process has crashed.',
     "Read the service's last messages, and look for a core dump with `coredumpctl`.",

@@ -31,6 +31,7 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
       return failures.get(resource)?.some(other => mayBeCounted(other, one))
         ? []
         : { ...one, kind: 'failure-on-record', action: action ?? 'operation' }
+    const isOfOther = (join: Fact) => join.node !== join.host && [join.node, join.host].includes(node)
     const isSame = (other: Fact) => other.resource === resource && other.action === action && other.host === host
     if (kind === 'quorum-gained') quorate.add(host)
     if (kind === 'started' || kind === 'boot') quorate.delete(host)
@@ -55,6 +56,8 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
       near('daemon-died', one, -5 * second, second).some(died => died.node === node)
     )
       return []
+    // Pacemaker logs its own node as a member also if that is alone.
+    if (kind === 'node-joined' && node === host && !near(kind, one, -5 * second, minute).some(isOfOther)) return []
     // A node may log itself as lost when it stops.
     if (kind === 'node-lost' && node === host) return []
     // Without the name of the host, only the next error tells that.
@@ -65,9 +68,10 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
       const results = near('operation-failed', one, -second, second)
       return kind === 'agent-error' || results.some(other => other.resource === split.resource) ? split : []
     }
-    // A probe that finds its resource stopped may print errors, and the controller repeats them.
-    if (kind === 'agent-output' && !failures.has(resource))
-      if (program === 'pacemaker-controld' || (action === 'monitor' && running.has(resource))) return []
+    // A probe that finds its resource stopped may print errors. The controller repeats them, and the output of a promoted instance.
+    if (kind === 'agent-output' && action === 'monitor' && running.has(resource) && !failures.has(resource)) return []
+    if (kind === 'agent-output' && program === 'pacemaker-controld')
+      return failures.get(resource)?.some(other => isSame(other) && Math.abs(other.at - one.at) <= second) ? one : []
     // Agents print to standard error when they succeed, too.
     if (kind === 'agent-output') return near('operation-done', one, -second, 2 * second).some(isSame) ? [] : one
     // Pacemaker also logs that it found no device when all have failed, and before it relies on the watchdog.

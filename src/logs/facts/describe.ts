@@ -141,6 +141,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   blocked: e => `the cluster could not ${e.action?.toLowerCase()} ${e.resource}${optional(' due to ', e.reason)}`,
   unplaceable: e => `the scheduler found no node on which ${e.resource} may run`,
   'given-up': e => `the cluster put ${e.resource} into the state ${e.value}, in which it does not recover it`,
+  administered: e => `${e.by} ran "${e.value}" on ${e.host}`,
   commanded: e => (e.by ? `${e.by} ran "${e.value}" on ${e.host}` : `the HA manager got the command "${e.value}"`),
   'split-brain': e => `${e.name} on ${e.node} found a split brain and disconnected: both sides have changed the data`,
   'split-brain-resolved': e => `${e.name} on ${e.node} resolved a split brain by discarding the changes of one side`,

@@ -70,7 +70,7 @@ type ArbitrationKind =
   | ('client-refused' | 'ticket-withdrawn' | 'ticket-twice' | 'ticket-undecided' | 'ticket-delayed' | 'qnetd-reached')
 type HostKind =
   | ('load' | 'card-down' | 'card-up' | 'out-of-memory' | 'lockup' | 'panic' | 'storage-error' | 'task-hung')
-  | ('boot' | 'host-shutdown' | 'zeros' | 'clock-behind' | 'clock-stepped' | 'storage-restored')
+  | ('boot' | 'host-shutdown' | 'zeros' | 'clock-behind' | 'clock-stepped' | 'storage-restored' | 'administered')
 
 /** These describe the input rather than the cluster, and are in no timeline. `dropped` stands for older facts of the kind `name`. */
 const markers = ['node-id', 'agent-type', 'last-line', 'gap', 'dropped'] as const
@@ -177,7 +177,7 @@ export function namesNodes({ ring: { id, members, joined, left, failed } = {} }:
 
 /** Whether a resource is a fence device, as far as its name shows. */
 export function isOfFenceDevice({ resource = '' }: Fact): boolean {
-  return /fenc|stonith|sbd|ipmi|^st[_-]/i.test(resource)
+  return /fenc|stonith|sbd|ipmi|^st[_-]|(?:^|[_-])(?:pdu|ilo\d?|i?drac)(?:[_-]|$)/i.test(resource)
 }
 
 /** Splits the result of an operation, as in `error (no disk)`, into the result and the agent's reason. */

@@ -41,7 +41,7 @@ const quotesError = /^(?:agent-(?:error|output)|fence-agent-error|operation-fail
 
 /** The words that mark an error in a line without a severity. */
 export const complaint: RegExp =
-  /[Ee]rror\b|ERROR|[Ff]ail(?:ed|ure)|FAIL|[Ff]atal|FATAL|[Cc]an(?:not|'t) |[Cc]ould(?: not|n't) |[Uu]nable to |timed out|denied|refused|No space|segfault|[Ii]nvalid |not online|\[(?:emerg|alert|crit)\]/
+  /(?<!-W)[Ee]rror\b|ERROR|[Ff]ail(?:ed|ure)|FAIL|[Ff]atal|FATAL|[Cc]an(?:not|'t) |[Cc]ould(?: not|n't) |[Uu]nable to |timed out|denied|refused|No space|segfault|[Ii]nvalid |not online|: missing '|\[(?:emerg|alert|crit)\]/
 
 interface Reader {
   readonly wordings: readonly Wording[]

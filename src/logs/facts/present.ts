@@ -2,6 +2,7 @@ import { constraintTroubles } from '../../advise/status/constraints.ts'
 import { healthyReplicas } from '../../advise/status/drbd-volumes.ts'
 import { failedAction } from '../../advise/status/failed-action.ts'
 import { messageTroubles } from '../../advise/status/messages.ts'
+import { type Placements, withPlacements } from '../../advise/status/placements.ts'
 import { connectionsIn } from '../../advise/status/qdevice.ts'
 import { splitIn } from '../../advise/status/split.ts'
 import { statusLinesOf, troublesIn } from '../../advise/status/status.ts'
@@ -15,15 +16,26 @@ import type { Fact, Stated } from './fact.ts'
 const setting =
   /\b(stonith-enabled|fencing-enabled|maintenance-mode|stop-all-resources|no-quorum-policy)(?:" value="|="?|: )(\w+)/
 
+/** The status outputs and configurations that are given with the logs. */
+export interface Present {
+  readonly statuses?: readonly StatusText[]
+  readonly configurations?: readonly StatusText[]
+  readonly placements?: Placements
+}
+
+export function presentFacts({ statuses = [], configurations = [], placements = new Map() }: Present): Fact[] {
+  return [...statusFacts(statuses, placements), ...configurationFacts(configurations)]
+}
+
 /** Returns the facts of status outputs: their problems, the nodes that are online or cleanly offline, and where resources run. */
-export function statusFacts(texts: readonly StatusText[]): Fact[] {
+function statusFacts(texts: readonly StatusText[], placements: Placements): Fact[] {
   const lines = statusLinesOf(texts)
   const view = latestView(viewsOf(lines))
   const fact = (at: Place, stated: Stated): Fact => ({
     ...presentFact('status', at, stated),
     ...(view?.updated !== undefined && view.lines[0]?.file === at.file && { at: view.updated }),
   })
-  const shown = withDoubt(troublesIn(texts), texts, viewsOf(lines))
+  const shown = withDoubt(withPlacements(troublesIn(texts), placements), texts, viewsOf(lines))
   const places = new Set(
     shown.flatMap(one => (one.severity === 'note' && !one.resource && one.topic !== 'inactive' ? [] : placeOf(one))),
   )
@@ -86,7 +98,7 @@ function withDoubt(
 }
 
 /** Returns the facts of configurations, which may stand among other text: the names of node ids, the last value of each setting, and leftover constraints. */
-export function configurationFacts(texts: readonly StatusText[]): Fact[] {
+function configurationFacts(texts: readonly StatusText[]): Fact[] {
   const leftovers = constraintTroubles(texts).map(one => presentFact('configuration', one, reported(one)))
   const stated = texts.flatMap(({ file, text }) => {
     const settings = new Map<string, Fact>()

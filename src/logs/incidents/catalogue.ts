@@ -62,6 +62,7 @@ export const causes: ByAspect<readonly Aspect[]> = {
   card: ['shutdown'],
   remote: ['shutdown'],
   'split-brain': ['replication'],
+  'active-twice': ['membership'],
   replica: ['replication'],
   operation: ['replica'],
   storage: ['replica'],

@@ -94,10 +94,10 @@ function bearsOn({ kind, name, value }: Fact, plans: readonly Fact[]): boolean {
 }
 
 /** Finds a join of the target node just before a move. When the cluster starts, the old node joins too. */
-function failbackOf({ node, to, at, reason }: Fact, state: State): Claim | undefined {
+function failbackOf({ node, to, host, at, reason }: Fact, state: State): Claim | undefined {
   const joins = state.all('node-joined', {}, at - minute, at)
   const join = joins.findLast(one => one.node === to) ?? joins.findLast(one => /^node \d+$/.test(one.node))
-  if (!join || reason || to === undefined || joins.some(one => one.node === node)) return undefined
+  if (!join || reason || !to || state.first('node-joined', { node, host }, join.at - reaction, at)) return undefined
   const text = `Possibly because ${join.node} had joined ${duration(at - join.at)} before: resources move to a node that returns, unless resource-stickiness keeps them where they run.`
   return claim(text, join)
 }

@@ -139,11 +139,10 @@ function fromSymptoms(loss: Fact, lost: string[], symptoms: Symptoms, state: Sta
   const readLog = `Read the log of ${who}${timed('around', first)}: it shows whether the network or the host failed.`
   const unread: Claim = { ...unless(['any', { host: node }, at - minute, at + minute], readLog, loss), open: true }
   const addLink = `Only link ${links[0]?.name} is logged: a second one on another network (\`ring1_addr\`) survives the failure of one.`
-  const check = `Check the network and the load of ${who} at that time.`
   return {
     cause: card ?? (packets?.main.kind === 'receive-failed' ? packets : undefined),
     reasons: [linkEvidence(loss, lost, symptoms, state)],
-    advice: [[unread, check], names.size === 1 && claim(addLink, links[0])],
+    advice: [[unread, `Check the network and the load of ${who} then.`], names.size === 1 && claim(addLink, links[0])],
   }
 }
 

@@ -72,7 +72,7 @@ function mentions({ reason = '' }: Fact, { period: { first } }: Account): boolea
 }
 
 const ofHost = (['memory', 'storage', 'kernel', 'card'] as const).flatMap(aspect => aspects[aspect].bad)
-const hostTroubles: readonly FactKind[] = [...ofHost, 'clock-stepped', 'load']
+const hostTroubles: readonly FactKind[] = ['administered', ...ofHost, 'clock-stepped', 'load']
 
 /** Finds trouble of the host, or else an error, shortly before the first event of an incident. */
 export function possibleCause(path: readonly [Account, ...Account[]], state: State): Claim | undefined {

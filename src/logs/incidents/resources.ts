@@ -9,6 +9,8 @@ import type { Draft, Narrator } from './account.ts'
 import { cleanUp, commandsFor, isOfProxmox, testDevice } from './commands.ts'
 import { claim, isKnownFault, lasting, namesIn, open, quoting, say, sentence, timed, unended } from './sentences.ts'
 
+const results = ['operation-done', 'operation-failed', 'running'] as const
+
 /** Explains the failed operations of one resource, and its recovery. */
 export const operationAccount: Narrator = (period, state, general) => {
   const { first, last, facts, end } = period
@@ -19,16 +21,17 @@ export const operationAccount: Narrator = (period, state, general) => {
   const main = reports.find(({ action }) => action === 'stop') ?? reports.at(-1) ?? first
   const bans = bansAfter(period, state)
   const agents = state.periods(['agent', 'fence-device']).filter(one => isDuring(one, period) && isAbout(one, period))
-  const said = agentMessages(agents, reports)
+  const said = agentMessages(agents, reports, state)
   const recoveries = recoveriesIn(period, state)
   // The scheduler recovers a resource only while it is failed, so the record is then a present one.
   const isRecalled = recoveries.length === 0 && facts.every(({ kind, when }) => kind === 'failure-on-record' && !when)
   const plans = state.all('planned', { resource }, first.at, last.at + 5 * second)
+  const restarts = state.all('planned', {}, first.at, first.at + 2 * second).filter(one => one.action === 'Restart')
   const again = `The cluster decided at least ${recoveries.length} times to recover it, last${timed('at', recoveries.at(-1))}: it fails again${period.relapses > 0 ? '' : ', or its recovery does not finish'}.`
   const failedStop =
     'After a failed stop the cluster by default fences the node, or without fencing blocks the resource.'
   const elsewhere = failures.find(({ from }) => from[0] === main)?.from.slice(1, 2) ?? []
-  const there = agentMessages(agents, elsewhere, elsewhere[0]?.node).from
+  const there = agentMessages(agents, elsewhere, state).from
   const other = there.find(one => one.kind.startsWith('agent-') && !said.from.some(own => own.reason === one.reason))
   const { advice = [], ...reasons } = reasonsFor(main, first, [said, say`Besides, ${other}.`], state)
   const done = state.all('operation-done', { resource }, first.at, (end ?? last).at)
@@ -40,6 +43,7 @@ export const operationAccount: Narrator = (period, state, general) => {
       recoveries.length > 1 && claim(again, ...recoveries.toReversed()),
       say`${state.first('failure-ignored', { resource }, first.at, last.at + 5 * second)}.`,
       alongside(first, state),
+      recoveries[0] && claim(`The cluster decided to restart ${namesIn(restarts, 'resource', 3)} too.`, ...restarts),
       banOf(bans),
       say`${plans.find(({ action, node }) => action === 'Promote' && node !== main.node)}.`,
     ],
@@ -169,10 +173,12 @@ function isAbout({ first: { kind, resource, name, host } }: Period, { first, fac
 }
 
 /** Quotes what the agent logged during the failed operations, and the reasons in their results. */
-function agentMessages(agents: readonly Period[], failures: readonly Fact[], node?: string): Claim {
+function agentMessages(agents: readonly Period[], failures: readonly Fact[], state: State): Claim {
+  // The name of a host may differ from that of its node.
+  const isThere = ({ node }: Period) => failures.some(one => one.node === node) || !state.first(results, { node })
   const isOf = ({ at, action }: Fact) =>
     failures.some(one => at >= one.at - 2 * minute && at <= one.at + 2 * second && (!action || action === one.action))
-  const logged = agents.flatMap(one => ((node ?? one.node) === one.node ? one.facts : [])).filter(isOf)
+  const logged = agents.flatMap(one => (isThere(one) ? one.facts : [])).filter(isOf)
   const given = failures.filter(({ kind }) => kind !== 'operation-timeout')
   return quoting(lead(logged[0]), [...logged, ...given], one => (given.includes(one) ? resultOf(one).why : one.reason))
 }

@@ -135,3 +135,20 @@ test('the recovery of a resource that was active twice is not blamed on an earli
   ]
   expect((await answersTo(journal(lines.join('\n')))).join()).not.toMatch(/because alpha was asked to shut down/)
 })
+
+test('a fenced node that only sees itself is not back', async () => {
+  const fenced = '00:00 pacemaker-controld notice: Peer beta was terminated (reboot) by alpha on behalf of crmd.1: OK'
+  const ofBeta = (name: string) =>
+    journal(`01:00 pacemaker-controld notice: Node ${name} state is now member`).replace(' alpha ', ' beta ')
+  expect((await answersTo(journal(fenced), ofBeta('beta')))[0]).toMatch(/No recognised line shows beta joining/)
+  expect((await answersTo(journal(fenced), `${ofBeta('beta')}\n${ofBeta('alpha')}`))[0]).toMatch(/beta was back/)
+})
+
+test('the messages of an agent on another node do not explain a failure', async () => {
+  const answer = await first(
+    result('00:00', 'start', 'db', 'OK'),
+    '00:10 pgsql(db) ERROR: a message of alpha',
+    result('00:11', 'monitor', 'db', 'error', 'beta'),
+  )
+  expect(answer).not.toMatch(/The agent said/)
+})

@@ -170,7 +170,8 @@ function healthLines({ state, timeline }: Diagnosis, answers: Shown[], isPartial
   const isLogged = timeline.some(({ program }) => !/^(?:status|configuration)$/.test(program))
   const where = isPartial ? 'the files that were read' : isLogged ? 'these logs' : 'this output'
   const verdict = `${isWell ? 'Muster recognises nothing wrong with the cluster' : 'No incident of the cluster was recognised'} in ${where}.`
-  const harmless = [...answers.filter(one => !isReported(one)).slice(0, 1), ...shown]
+  const stops = answers.filter(({ fact }) => /shutdown|^stopped|^node-lost/.test(fact?.kind ?? ''))
+  const harmless = [...[...stops, ...answers.filter(one => !isReported(one))].slice(0, 1), ...shown]
   const note: Statement[] = harmless.flatMap(({ what, why }) => [...what, ...why.filter(({ open }) => !open)])
   if (error)
     note.push({ text: `${isOfCluster(error.program) ? '' : 'Besides, '}${describe(error)}.`, told: [error.told] })

@@ -1,4 +1,5 @@
-import { type Diagnosis, diagnose, type Present } from '../diagnosis.ts'
+import { type Diagnosis, diagnose } from '../diagnosis.ts'
+import type { Present } from '../facts/present.ts'
 import { textOf } from '../incidents/answer.ts'
 import { survey } from '../survey.ts'
 import { tellersOf } from '../tellers.ts'

@@ -88,11 +88,11 @@ export const pacemaker: Wordings = {
     // The controller repeats the output of a failed operation.
     line(
       'agent-output',
-      /(?<value>[^\s-]+)-<operation>:\d+ \[ (?!.*(?:INFO|DEBUG|WARN|tput: ))(?<reason>[^\s\\].*?)(?:\\n| \]$|$)/,
+      /(?<value>[^\s-]+)-<operation>:\d+ \[ (?!.*(?:INFO|DEBUG|WARN|[Ww]arning|tput: ))(?<reason>[^\s\\].*?)(?:\\n| \]$|$)/,
     ),
     line(
       'agent-output',
-      /<operation>@<node> output \[ (?!.*(?:INFO|DEBUG|WARN|tput: ))(?<reason>[^\s\\].*?)(?:\\n| \]$|$)/,
+      /<operation>@<node> output \[ (?!.*(?:INFO|DEBUG|WARN|[Ww]arning|tput: ))(?<reason>[^\s\\].*?)(?:\\n| \]$|$)/,
     ),
     line('agent-output', /RA output: \(<resource>:<action>:stderr\) (?!.*(?:INFO|DEBUG): )(?<reason>.*)/),
     line('fence-agent-error', /<device>:\d+ \[ (?:Failed: |ERROR: |Error: )(?<reason>.*?) \]$/),

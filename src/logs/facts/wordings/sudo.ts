@@ -8,5 +8,6 @@ export const sudo: Wordings = {
       'commanded',
       /^ *(?<by>[\w.@-]+) : .*COMMAND=\S*\/(?<value>(?:pcs|crm) (?:node|cluster|resource) (?:standby|unstandby|online|move|migrate|ban|clear|unmove|restart|disable|enable)(?: \w[\w.:-]*(?= |$)){0,2})(?= |$)/,
     ],
+    ['administered', /^ *(?<by>[\w.@-]+) : .*COMMAND=\S*\/(?<value>systemctl (?:stop|restart|kill) \w[\w.@-]*)/],
   ],
 }

@@ -1,0 +1,23 @@
+import type { Trouble } from './trouble.ts'
+
+/** Why the scheduler places a resource on no node, in sentences, by the name of the resource. */
+export type Placements = ReadonlyMap<string, string>
+
+export const stoppedLead = 'Stopped, and not shown as disabled'
+const firstStopped = new RegExp(String.raw`^(${stoppedLead}: (\S+?)(?:(?:,| and) .*?)?\.)(?: |$)`)
+
+/** Returns the first resource of each problem that lists stopped ones. */
+export function stoppedIn(troubles: readonly Trouble[]): string[] {
+  return troubles.flatMap(({ meaning }) => firstStopped.exec(meaning)?.[2] ?? [])
+}
+
+/** Replaces the guess at why resources are stopped with the scheduler's reason. */
+export function withPlacements(troubles: readonly Trouble[], placements: Placements): Trouble[] {
+  return troubles.map(one => {
+    const [, list, resource = ''] = firstStopped.exec(one.meaning) ?? []
+    const reason = placements.get(resource)
+    const next =
+      'unless that is intended, remove one of those obstacles; muster policy CIB --why RESOURCE shows the scores'
+    return reason ? { ...one, meaning: `${reason} ${list}`, next } : one
+  })
+}
