@@ -15,7 +15,7 @@ import { claim, lasting, namesIn, open, say } from './sentences.ts'
 
 /** The scheduler reacts to an event within this many milliseconds. */
 const reaction = 10 * second
-const changeKinds = ['configured', 'commanded', 'attribute'] as const
+const changeKinds = ['configured', 'commanded', 'attribute', 'cleared'] as const
 
 /** Explains a decision to move, stop or restart the resources of a node. */
 export const planAccount: Narrator = (period, state) => {

@@ -21,8 +21,8 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const pending = awaited.filter(({ resource }) => !shown.some(one => one.resource === resource))
   const back = state.all('node-joined', { node: absent }, from).find(({ order }) => order > since.order)
   const removed = state.first('node-removed', { node: absent }, from)
-  const isRunning = ({ resource }: Fact) => [...running, ...starts].some(one => one.resource === resource)
-  const [stopped] = plans.flatMap(one => (isRunning(one) ? [] : state.all('not-running', { resource: one.resource })))
+  const idle = plans.filter(({ resource }) => ![...running, ...starts].some(one => one.resource === resource))
+  const [stopped] = idle.flatMap(({ resource, at }) => state.all(['not-running', 'unplaceable'], { resource }, at))
   const end = awaited.length > 0 || stopped ? undefined : (starts.at(-1) ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
   const chosen = `The cluster chose ${namesIn(pending, 'to')} for ${namesIn(pending, 'resource', mostNamed)}`

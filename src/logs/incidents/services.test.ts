@@ -152,3 +152,20 @@ test('the messages of an agent on another node do not explain a failure', async 
   )
   expect(answer).not.toMatch(/The agent said/)
 })
+
+test('a move back is explained by the expiry of a failure', async () => {
+  const expired = '00:00 pacemaker-schedulerd notice: Clearing failure of vip on beta because it expired'
+  expect(await first(expired, plan('00:00', 'Move vip ( alpha -> beta )'))).toMatch(
+    /right after .*vip on beta.*cleared/,
+  )
+})
+
+test('a move is over only in part if a resource that was stopped with it has no node', async () => {
+  const answer = await first(
+    '00:00 pacemaker-schedulerd info: Resource web cannot run anywhere',
+    plan('00:00', 'Move vip ( alpha -> beta )'),
+    plan('00:00', 'Stop web ( alpha ) due to node availability'),
+    result('00:01', 'start', 'vip', 'OK', 'beta'),
+  )
+  expect(answer).toMatch(/In part: vip was started on beta\. But the scheduler found no node on which web may run/)
+})

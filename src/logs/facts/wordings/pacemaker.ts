@@ -131,6 +131,7 @@ export const pacemaker: Wordings = {
     line('failure-counted', /Sent update \d+: <counter>=<count>/),
     line('failure-counted', /\+\+ .*<nvpair id="(?<node>status-\d+)-[^"]+" name="<counter>" value="<count>"/),
     line('failure-counted', /<resource> has failed <count> times? on <node>/),
+    line('cleared', /Clearing failure of <resource> on <node> because (?<why>it expired)/),
     line('cleared', /Setting fail-count-<resource>(?:#\w+)?\[<node>\](?: in \S+)?: \S+ -> \(unset\)/),
     line(
       'failure-ignored',
