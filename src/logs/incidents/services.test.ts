@@ -169,3 +169,9 @@ test('a move is over only in part if a resource that was stopped with it has no 
   )
   expect(answer).toMatch(/In part: vip was started on beta\. But the scheduler found no node on which web may run/)
 })
+
+test("the DC's view of a failed probe is not cured by a start on another node", async () => {
+  const view = "Transition 1 action 6 (db_monitor_0 on beta): expected 'Not running' but got 'Not installed'"
+  const answer = await first(`00:00 pacemaker-controld notice: ${view}`, result('00:01', 'start', 'db', 'OK'))
+  expect(answer).toMatch(/^The probe of db on beta failed.*may be kept off beta/)
+})

@@ -60,6 +60,9 @@ export const pacemaker: Wordings = {
       'operation-failed',
       /Action \d+ \(<operation>\) on <node> failed \(target: \d+ vs\. rc: (?<value>[1-79]\d*)\)/,
     ),
+    line('operation-failed', /Transition \d+ action \d+ \(<resource>_monitor_0 on <node>\): .* but got '<failure>'/, {
+      action: 'probe',
+    }),
     line('operation-failed', /Transition \d+ action \d+ \(<operation> on <node>\): expected '.*' but got '<failure>'/),
     line('operation-failed', /Updating failcount for <resource> on <node> after failed <action>: rc=(?<value>\d+)/),
     // The executor's own record. A monitor is left out, since it does not tell a probe from a recurring one.
