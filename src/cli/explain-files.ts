@@ -14,6 +14,7 @@ import { collectedIn } from '../formats/input/support.ts'
 import { diagnose } from '../logs/diagnosis.ts'
 import { hasUnnamedFact } from '../logs/facts/unnamed.ts'
 import { reportDiagnosis, reportRoutine } from '../logs/report/text.ts'
+import type { Teller } from '../logs/tellers.ts'
 import { type InputSources, withReplays } from './conform/replays.ts'
 import { conformSupport } from './conform/support.ts'
 import { newestCib } from './shared/newest-cib.ts'
@@ -28,6 +29,7 @@ export interface ExplainOptions {
 /** A status or a configuration is found within this many bytes from the start of its file. A long log may follow it. */
 const inspectedBytes = 2 ** 20
 const mostAroundXml = 5
+const mostPlacements = 8
 const statusLine =
   /^[>\s*]{0,20}(?:Current DC: |Online: \[|QNetd address:|[\w.-]{1,80}\t(?:granted|revoked) |Timeout \(msgwait\)|(?:\S )?(?:corosync|pacemaker|sbd|pve-)\S{0,20} {1,80}loaded failed |Votequorum|runtime\.\S{0,40}members\.|(?:Clone|Master\/Slave) Set: |Loaded: loaded \(\S{0,80}\/(?:corosync|[Pp]acemaker|sbd|pve-(?:cluster|ha)|watchdog-mux))/m
 const configurationLine =
@@ -87,7 +89,7 @@ async function explain(
   const tellers = await readLogSources(logs.map(logFileOf), undefined, nameOf, [], 'separately')
   if (typeof tellers === 'string') return refuse(tellers)
   const troubles = troublesIn(statuses)
-  const placements = await placementsOf(stoppedIn(troubles), cibs)
+  const placements = await placementsOf([...stoppedIn(troubles), ...unplaceableIn(tellers)], cibs, nameOf)
   const incident = await withReplays(diagnose(tellers, { statuses, configurations, placements }), tellers, sources)
   const now = sortedTroubles([...withPlacements(troubles, placements), ...constraintTroubles(configurations)])
   const [configuration] = logs.length + statuses.length === 0 ? configurations : []
@@ -105,11 +107,25 @@ async function explain(
   return report === '' ? 2 : 0
 }
 
+/** Returns the resources for which the scheduler has logged that it found no node, the latest first. */
+function unplaceableIn(tellers: readonly Teller[]): string[] {
+  const facts = tellers.flatMap(({ logs }) => logs.flatMap(log => log.facts.facts))
+  return facts.flatMap(({ kind, resource }) => (kind === 'unplaceable' && resource) || []).reverse()
+}
+
 /** Finds out from the newest CIB why resources are stopped. The scheduler is loaded only if it is needed. */
-async function placementsOf(stopped: readonly string[], cibs: readonly string[]): Promise<Placements> {
+async function placementsOf(
+  stopped: readonly string[],
+  cibs: readonly string[],
+  nameOf: (file: string) => string,
+): Promise<Placements> {
   const newest = newestCib(cibs)
   if (!newest || stopped.length === 0) return new Map()
-  return (await import('./explain-placements.ts')).placementsIn(newest, stopped)
+  return (await import('./explain-placements.ts')).placementsIn(
+    newest,
+    nameOf(newest),
+    [...new Set(stopped)].slice(0, mostPlacements),
+  )
 }
 
 function isStatus(text: string): boolean {

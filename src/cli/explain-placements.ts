@@ -1,6 +1,7 @@
 import type { Placements } from '../advise/status/placements.ts'
 import { decide } from '../policy/decide.ts'
 import { Intractable } from '../policy/intractable.ts'
+import { placementsOf } from '../policy/scores.ts'
 import { explanationsOf } from '../policy/why/explanation.ts'
 import { WrongRequest } from '../policy/wrong-request.ts'
 import { openCib } from './shared/load-cib.ts'
@@ -8,16 +9,21 @@ import { openCib } from './shared/load-cib.ts'
 const mostNodes = 4
 
 /** Asks the scheduler why resources are stopped. One that it would start, or that the CIB lacks, gets no reason. */
-export async function placementsIn(file: string, resources: readonly string[]): Promise<Placements> {
-  const placements = new Map<string, string>()
+export async function placementsIn(file: string, name: string, resources: readonly string[]): Promise<Placements> {
+  const placements = new Map<string, { file: string; reason: string }>()
   const { root } = await openCib(file)
   try {
     const decision = root && decide(root, Math.floor(Date.now() / 1000))
-    for (const resource of resources) {
+    for (const resource of resources.filter(one => decision && placementsOf(decision, one).length === 1)) {
       const [{ explanation = [], rejected = {} } = {}] = decision ? explanationsOf(decision, resource) : []
-      const nodes = Object.entries(rejected).map(([node, reason]) => `Not on ${node}: ${reason}.`)
+      const nodes = Object.entries(rejected).flatMap(([node, reason]) =>
+        explanation[0]?.includes(reason) ? [] : `Not on ${node}: ${reason}.`,
+      )
       if (explanation[0]?.startsWith(`${resource} runs nowhere: `))
-        placements.set(resource, `By the CIB, ${[...explanation, ...nodes.slice(0, mostNodes)].join(' ')}`)
+        placements.set(resource, {
+          file: name,
+          reason: `By the CIB, ${[...explanation, ...nodes.slice(0, mostNodes)].join(' ')}`,
+        })
     }
   } catch (error) {
     if (!(error instanceof WrongRequest || error instanceof Intractable)) throw error

@@ -99,7 +99,7 @@ export const expected: Readonly<Record<string, Expected>> = {
   },
   'remote-power-loss': {
     fault: 'A remote node loses power.',
-    has: /worker7 was fenced.*remote node worker7 was lost.*render-api was started on ctl1/,
+    has: /worker7 was fenced.*monitor of worker7 on ctl1 timed out.*render-api was started on ctl1/,
   },
   'silent-gateway': {
     fault: 'The only target of the ping agent stops answering.',
@@ -222,4 +222,85 @@ export const expected: Readonly<Record<string, Expected>> = {
     fault: 'Apache is paused for 17 s.',
     has: /monitor of bi-web on bi-sql1 timed out.*restart etl.*Over: Yes/,
   },
+  'no-fence-device': { fault: 'A new cluster has no fence device.', has: /no fence device was configured.*Over: No/ },
+  'no-two-node': {
+    fault: 'One of two nodes loses power, and two_node is not set.',
+    has: /deb-fs1 lost quorum.*lost contact with deb-fs2.*Over: No/,
+  },
+  'refusing-fence-device': {
+    fault: 'The fence device stops listening.',
+    has: /pdu-rack4.*Connection refused.*Over: No/,
+  },
+  'disabled-member': {
+    fault: 'The second member of a group is disabled.',
+    has: /stop backend and frontend.*target-role of mailer was set to Stopped.*Over: No/,
+  },
+  'confirmed-fencing': {
+    fault: 'The outlets of the fence device do not switch, and an operator confirms the fencing.',
+    has: /operator confirmed.*failed to fence.*Over: Yes/,
+  },
+  'second-level': {
+    fault: 'The device of the first fencing level is out of reach.',
+    has: /epr-n3 was fenced.*st-primary failed.*Over: Yes/,
+  },
+  'loopback-names': {
+    fault: 'The name of each node resolves to 127.0.1.1.',
+    has: /no quorum.*Why: corosync is bound to the loopback/,
+  },
+  'status-page': {
+    fault: 'The status page of Apache is disabled.',
+    has: /Failed to access httpd status page.*Over: Yes/,
+  },
+  'new-token': { fault: 'There is no fault: the token timeout is changed.', has: /nothing wrong/ },
+  'wiped-disk': { fault: 'The superblock of the shared disk is wiped.', has: /fs_assets.*bad superblock.*Over: No/ },
+  'even-split': {
+    fault: 'The link between two sites of two nodes fails.',
+    has: /lost quorum.*points to the network.*Over: No/,
+  },
+  'expired-move': {
+    fault: 'A move with a lifetime expires.',
+    has: /^What: No fault.*from tms-b to tms-a.*a rule with a date/,
+  },
+  'remote-authkey': {
+    fault: 'A remote node has another authkey.',
+    has: /sat03 was fenced.*Why: .*authkey differs/,
+    never: /lost contact|startup-fencing/,
+  },
+  'service-link': {
+    fault: 'The link that ethmonitor watches is cut.',
+    has: /ethmonitor-eth1 of edi-gw1 was set to 0.*move edi_ip.*Over: No/,
+  },
+  'opt-in': {
+    fault: 'A resource has no location in a cluster that is not symmetric.',
+    has: /metrics-cache runs nowhere.*symmetric-cluster is false/,
+  },
+  'priority-delay': {
+    fault: 'Two nodes are split, and the fencing of the promoted one is delayed.',
+    has: /rds-2 was fenced.*points to the network/,
+    never: /both were fenced/,
+  },
+  'masked-unit': { fault: 'The unit of a resource is masked.', has: /start of px-haproxy.*masked.*Over: No/ },
+  'removed-node': {
+    fault: 'There is no fault: a node is removed.',
+    has: /^What: No fault.*srch3 was asked to shut down/,
+  },
+  'other-user-id': {
+    fault: 'The user of PostgreSQL has another id on the second node.',
+    has: /fin-pg2 was fenced.*not writable by postgres.*numeric user ids/,
+  },
+  'packet-loss': {
+    fault: 'A switch drops 18% of the packets to one node.',
+    has: /to fix-gw2 went down.*packets were lost/,
+    never: /fenced/,
+  },
+  'revoked-ticket': { fault: 'A ticket is revoked by hand.', has: /ticket-erp(?:, which)? is not granted.*Over: No/ },
+  'changed-parameter': {
+    fault: 'There is no fault: the address of a resource is changed.',
+    has: /^What: No fault.*parameters of hd_ip were changed.*Over: Yes/,
+  },
+  'missing-brace': {
+    fault: 'corosync.conf lacks a brace at a reboot.',
+    has: /corosync on lis-b exited.*Missing closing brace/,
+  },
+  'shutdown-lock': { fault: 'A node is stopped while shutdown-lock is set.', has: /Why: .*shutdown-lock holds it/ },
 }

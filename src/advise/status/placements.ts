@@ -1,7 +1,7 @@
 import type { Trouble } from './trouble.ts'
 
-/** Why the scheduler places a resource on no node, in sentences, by the name of the resource. */
-export type Placements = ReadonlyMap<string, string>
+/** Why the scheduler places a resource on no node, in sentences, by the name of the resource. `file` is the CIB. */
+export type Placements = ReadonlyMap<string, { readonly file: string; readonly reason: string }>
 
 export const stoppedLead = 'Stopped, and not shown as disabled'
 const firstStopped = new RegExp(String.raw`^(${stoppedLead}: (\S+?)(?:(?:,| and) .*?)?\.)(?: |$)`)
@@ -15,7 +15,7 @@ export function stoppedIn(troubles: readonly Trouble[]): string[] {
 export function withPlacements(troubles: readonly Trouble[], placements: Placements): Trouble[] {
   return troubles.map(one => {
     const [, list, resource = ''] = firstStopped.exec(one.meaning) ?? []
-    const reason = placements.get(resource)
+    const reason = placements.get(resource)?.reason
     const next =
       'unless that is intended, remove one of those obstacles; muster policy CIB --why RESOURCE shows the scores'
     return reason ? { ...one, meaning: `${reason} ${list}`, next } : one

@@ -5,6 +5,8 @@ import { systemErrorIn, systemErrors } from './system-errors.ts'
 const samples: readonly string[] = [
   'Not running (inactive)',
   'Not installed (shop: No such file or directory)',
+  'Invalid parameter: Key was rejected by service',
+  'Error occurred: Unable to invoke systemd DBus method',
   'shop.service: Main process exited, code=dumped, status=11/SEGV',
   'shop.service: Main process exited, code=killed, status=9/KILL',
   'copy to birch: Host key verification failed.',

@@ -22,6 +22,16 @@ export const systemErrors: readonly SystemError[] = [
     'Install the agent on that node, or ban the resource from it with `resource-discovery=never`.',
   ],
   [
+    /Key was rejected by service/,
+    'For the connection to a remote node, that means that its /etc/pacemaker/authkey differs from that of the cluster.',
+    'Compare /etc/pacemaker/authkey on the remote node and on the nodes of the cluster.',
+  ],
+  [
+    /Unable to invoke systemd DBus method/,
+    'systemd refused the request, or could not be reached. Usually the unit is masked, or its file has a mistake.',
+    'See `systemctl status` of that unit on that node.',
+  ],
+  [
     /code=(?:killed|dumped), status=\d+\/(?:SEGV|ABRT|BUS|ILL|FPE)/,
     'That signal means that the process has crashed.',
     "Read the service's last messages, and look for a core dump with `coredumpctl`.",

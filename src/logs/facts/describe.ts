@@ -139,6 +139,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   barred: e =>
     `${e.resource} was barred from ${e.node === 'any node' ? 'all nodes' : e.node} for the result "${e.reason ?? e.value}"`,
   blocked: e => `the cluster could not ${e.action?.toLowerCase()} ${e.resource}${optional(' due to ', e.reason)}`,
+  unplaced: e => `the CIB allows ${e.resource} on no node`,
   unplaceable: e => `the scheduler found no node on which ${e.resource} may run`,
   'given-up': e => `the cluster put ${e.resource} into the state ${e.value}, in which it does not recover it`,
   administered: e => `${e.by} ran "${e.value}" on ${e.host}`,
@@ -188,7 +189,12 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   planned: e =>
     `the cluster decided to ${e.action?.toLowerCase()} ${e.resource} ${e.to ? `${e.node === 'its node' ? '' : `from ${e.node} `}to ${e.to}` : `on ${e.node}`}${optional(' due to ', e.reason)}${optional(': ', e.why)}`,
   attribute: e => `${e.name} of ${e.resource ?? e.node} was ${e.value === 'removed' ? 'removed' : `set to ${e.value}`}`,
-  configured: e => (e.name ? `the constraint ${e.name} was changed` : 'the configuration was changed'),
+  configured: e =>
+    e.reason
+      ? "the scheduler's timer ran out, as it does when a rule with a date or a failure-timeout expires"
+      : e.name
+        ? `the constraint ${e.name} was changed`
+        : 'the configuration was changed',
   'input-saved': e => `the scheduler saved its input as ${e.name}`,
   'contact-lost': e => `${e.host} lost the token`,
   stalled: e =>

@@ -24,7 +24,12 @@ export interface Present {
 }
 
 export function presentFacts({ statuses = [], configurations = [], placements = new Map() }: Present): Fact[] {
-  return [...statusFacts(statuses, placements), ...configurationFacts(configurations)]
+  const unplaced = [...placements].map(([resource, { file, reason }]) => {
+    const lines = configurations.find(one => one.file === file)?.text.split('\n') ?? []
+    const line = lines.findIndex(one => one.includes('<primitive ') && one.includes(` id="${resource}"`)) + 1 || 1
+    return presentFact('configuration', { file, line }, { kind: 'unplaced', resource, reason })
+  })
+  return [...statusFacts(statuses, placements), ...configurationFacts(configurations), ...unplaced]
 }
 
 /** Returns the facts of status outputs: their problems, the nodes that are online or cleanly offline, and where resources run. */

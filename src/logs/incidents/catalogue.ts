@@ -85,15 +85,13 @@ export const meanings: ByAspect<string> = {
 
 /** Why such a period comes about, where that is always the same. */
 export const reasons: ByAspect<string> = {
-  'split-brain':
-    'That happens when both sides are primary while they are disconnected, at once or one after the other.',
+  'split-brain': 'That happens when both sides are primary while disconnected, at once or one after the other.',
   'no-fencing': 'The cluster starts nothing that it could not recover safely.',
   unfit: 'An agent sets this attribute when its test fails, and location rules may then keep resources off the node.',
   'active-twice':
     'Usually it is also started outside the cluster, as at boot, or a probe failed, or the nodes ran apart without fencing.',
   stall: 'That points to load or a paused virtual machine, not to the network.',
-  unsynchronised:
-    'Unless lines are missing or the log ends too early, its services hang, and everything above corosync is blocked.',
+  unsynchronised: 'Unless lines are missing or the log ends too early, its services hang and block their clients.',
   alone: 'Unless the log ends too early, corosync does not run on the other nodes, or cannot reach them.',
   shutdown: 'That is an orderly stop, which an operator or a program requested.',
   'switched-off': 'An operator or a tool made that setting.',
@@ -147,8 +145,7 @@ const pathMtu =
 
 /** What to look into, even if the period has ended. */
 export const advice: ByAspect<Text> = {
-  timeouts:
-    'Correct that setting: `muster check` on the CIB, corosync.conf and the settings of sbd together shows what fits.',
+  timeouts: "Correct that setting: `muster check` on the CIB, corosync.conf and sbd's settings shows what fits.",
   daemon: ({ kind, name = 'corosync', node, value = `its own messages before that, in the journal of ${node}` }) =>
     kind === 'cannot-start' ? `See ${value}.` : journal(node, `${name} ended`),
   unfit: ({ name, node }) => `Check on ${node} what the agent of ${name} tests.`,
@@ -186,8 +183,7 @@ export const advice: ByAspect<Text> = {
   kernel: ({ node }) => `Read the kernel's stack trace on ${node}, and check its storage and its hypervisor.`,
   storage: ({ device, node }) => `Check the storage ${device} of ${node}, and the paths to it.`,
   agent: (_, { status }) => `See ${status} for whether an operation failed.`,
-  alone:
-    'See `corosync-cfgtool -s`. Check the firewall (UDP 5405 by default), and compare corosync.conf and the authkey on all nodes.',
+  alone: 'Check the firewall (UDP 5405 by default), and compare corosync.conf and the authkey on all nodes.',
   clock: 'See `timedatectl` on each node. Once the clocks are right, wait until that time, or move the RRD files away.',
   load: ({ node }) => `Find out what runs on ${node} at those times, such as a backup or a cron job.`,
 }
@@ -197,8 +193,7 @@ export const remedies: ByAspect<Text> = {
   'split-brain':
     'Compare `drbdadm status` on all nodes, and decide whose data to keep. Then connect the other side, as Secondary, with `--discard-my-data`.',
   'no-fencing': 'Configure a fence device.',
-  unclean:
-    'The cluster does not fence without quorum, without a fence device, or with stonith-enabled=false: check these.',
+  unclean: 'Check that there is quorum, a fence device and stonith-enabled=true, since fencing needs them.',
   replica: "Compare `drbdadm status` and DRBD's configuration on all nodes.",
   'no-ring': 'Check the firewall (UDP 5405 by default), the interface, and what ring0_addr resolves to.',
   ban: cleanUp,

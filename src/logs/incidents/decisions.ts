@@ -62,7 +62,9 @@ export const blockedAccount: Narrator = (period, state) => {
   const cause = causeOfDecision(main, state, ['no-fencing', 'unfencing'])
   const lookUp = isOfProxmox(main) ? 'See `ha-manager config` for the allowed nodes.' : askPolicy(main, 'the CIB')
   const advice = [!cause && lasting(period, lookUp)]
-  return { cause, severity: end ? 'note' : 'possible', reasons: [meaningOf(main)], advice }
+  const placed = end ? undefined : state.first('unplaced', { resource: main.resource })
+  const reasons = [meaningOf(main), claim(`${placed?.reason}`, placed)]
+  return { cause, severity: end ? 'note' : placed ? 'change' : 'possible', reasons, advice }
 }
 
 /** Finds the period that a decision reacts to. Failures and fencings affect other nodes too, through constraints. */

@@ -163,6 +163,9 @@ function triggerOf(period: Period, state: State): Draft {
     blamed ? resource === blamed : action === 'stop' && at > first.at - 10 * minute && at <= first.at + second
   const failures = [...state.current('operation', first.at, 10 * minute), ...state.periods('record')]
   const failed = failures.find(({ facts }) => facts.some(one => one.node === node && isBlamed(one)))
+  // The connection to a remote node is a resource with its name.
+  const connection = failures.find(one => one.first.resource === node && one.first.at <= first.at + second)
+  if (connection?.aspect === 'operation') return { cause: connection, stated }
   if (failed && (!given || blamed || /resource failure/.test(reason))) {
     const rule =
       'By default only a failed stop leads to a fencing, so either that failed too, or the failed operation has on-fail=fence.'

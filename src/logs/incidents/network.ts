@@ -24,8 +24,7 @@ export const tokenAccount: Narrator = (period, state, general) => {
   const late = intact
     ? claim('The network or a host stalled for longer than the token timeout.', end)
     : 'A node did not pass the token on in time: it was down or stalled, or the network failed.'
-  const advice =
-    'Read the logs of the other nodes of that time, and look for "not scheduled" and for links that go down.'
+  const advice = 'Look in the logs of the other nodes of that time for "not scheduled" and for links that go down.'
   return {
     // A token that is late but arrives before the timeout has no effect.
     ...(!timeout && !isDown && { severity: joined?.length ? 'note' : 'possible' }),

@@ -34,8 +34,7 @@ export const resetAccount: Narrator = (period, state, { cause, outcome }) => {
   const reboot = state.near('reboot', main.at, 10 * minute, node).find(one => one.first.order > main.order)
   const others = state.near('reset', first.at, 2 * minute).flatMap(one => (one.node === node ? [] : one.first))
   const shared = `${nodeList(others.map(one => one.node))} did the same then, which points to a shared cause, such as the network.`
-  const panic =
-    'Pacemaker resets its node on purpose when it must not run resources there, as after a loss of quorum under sbd.'
+  const panic = 'Pacemaker resets its node on purpose if it must not run resources, as without quorum under sbd.'
   return {
     ...(main.kind === 'panic' ? { cause: undefined } : watchdogCause(cause, main)),
     meaning: [main.kind === 'watchdog-expired' && 'That resets the node within 10 s.', claim(shared, ...others)],

@@ -175,3 +175,19 @@ test("the DC's view of a failed probe is not cured by a start on another node", 
   const answer = await first(`00:00 pacemaker-controld notice: ${view}`, result('00:01', 'start', 'db', 'OK'))
   expect(answer).toMatch(/^The probe of db on beta failed.*may be kept off beta/)
 })
+
+test('the fencing of a remote node is explained by the failed start of its connection', async () => {
+  const answer = await first(
+    result('00:00', 'start', 'far', 'Invalid parameter (Key was rejected by service)'),
+    "00:01 pacemaker-schedulerd notice: Actions: Fence (reboot) far 'state is unknown'",
+  )
+  expect(answer).toMatch(/^far was to be fenced.*Because the start of far on alpha failed.*authkey differs/)
+})
+
+test('a resource that was disabled in the CIB is switched off until its target-role is removed', async () => {
+  const set =
+    '00:00 pacemaker-based info: ++ <nvpair id="db-meta_attributes-target-role" name="target-role" value="Stopped"/>'
+  const removal = "00:30 pacemaker-based info: -- /cib/nvpair[@id='db-meta_attributes-target-role']"
+  expect(await first(set)).toMatch(/^target-role of db was set to Stopped.*No recognised line shows that it was reset/)
+  expect(await first(set, removal)).toMatch(/Yes, as of 10:00:30: target-role of db was removed/)
+})

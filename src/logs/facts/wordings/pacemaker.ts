@@ -181,6 +181,15 @@ export const pacemaker: Wordings = {
     }),
     line(
       'attribute',
+      /\+\+ .*<nvpair id="<resource>-meta_attributes-(?<name>target-role)" name="\S+ value="(?<value>\w+)"/,
+    ),
+    line('attribute', /\+ .*\[@id='<resource>-meta_attributes-(?<name>target-role)'\]: .*@value=(?<value>\w+)/),
+    line('attribute', /-- \S+\[@id='<resource>-meta_attributes(?:-target-role)?'\]$/, {
+      name: 'target-role',
+      value: 'removed',
+    }),
+    line(
+      'attribute',
       /Transition (?:\d+ )?aborted by (?<node>nodes-\d+)-\w+ doing \w+ (?<name>standby|maintenance)=(?<value>\w+)/,
     ),
     line(
@@ -202,6 +211,7 @@ export const pacemaker: Wordings = {
     line('configured', /Transition (?:\d+ )?aborted.*(?:Configuration|Non-status) change/),
     // Pacemaker 3 logs no more than this at the level notice if pcs or crmsh has replaced the configuration.
     line('configured', /Populating nodes and starting an election after \S+ event triggered by/),
+    line('configured', /Cluster Recheck Timer (?:\(I_PE_CALC\) )?just popped/, { reason: 'timer' }),
     line('node-shutdown', /Scheduling (?:Node <node> for shutdown)/),
     line('node-shutdown', /Scheduling shutdown of node <node>/),
     line('node-shutdown', /(?:Actions: |\* )Shutdown <node>$/),
