@@ -67,7 +67,8 @@ export const expected: Readonly<Record<string, Expected>> = {
   },
   'fence-race': {
     fault: 'The network between two nodes fails, and each fences the other.',
-    has: /possibly both were fenced.*points to the network.*pcmk_delay_base/,
+    has: /possibly both were fenced.*points to the network.*started on alpha.*pcmk_delay_base/,
+    never: /started on beta/,
   },
   'enabled-unit': {
     fault: 'systemd starts a resource at the boot of the passive node.',
@@ -203,6 +204,7 @@ export const expected: Readonly<Record<string, Expected>> = {
   'no-capacity': {
     fault: 'A node loses power, and the others lack the capacity for its resource.',
     has: /calc-b was fenced.*Over: No.*no room for it/,
+    never: /CPU load/,
   },
   'two-faults': {
     fault: 'A link fails, and HAProxy is restarted without its certificate.',
@@ -256,6 +258,7 @@ export const expected: Readonly<Record<string, Expected>> = {
   'even-split': {
     fault: 'The link between two sites of two nodes fails.',
     has: /lost quorum.*points to the network.*Over: No/,
+    never: /could not stop/,
   },
   'expired-move': {
     fault: 'A move with a lifetime expires.',

@@ -15,8 +15,11 @@ export function splitIn(views: readonly View[]): readonly Trouble[] {
     const twice = runningIn(one).filter(resource => there.includes(resource))
     const both = twice.length > 0 ? ` Both sides then run ${some(twice)}.` : ''
     const quorate = [one, other].filter(it => it.coordinator?.quorate).map(leaderOf)
-    const survivor =
-      quorate.length === 1 && one.coordinator && other.coordinator ? ` Only that of ${quorate[0]} has quorum.` : ''
+    const quorum = [
+      ' Neither has quorum, so by default neither runs resources.',
+      ` Only that of ${quorate[0]} has quorum.`,
+    ]
+    const survivor = (one.coordinator && other.coordinator && quorum[quorate.length]) || ''
     const meaning = `${leaderOf(one)} and ${leaderOf(other)} each lead a partition that does not see the other.${survivor} If both outputs are of the same time, the cluster is split: corosync does not get through between them.${both}`
     return [
       trouble(

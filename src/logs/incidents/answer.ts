@@ -102,7 +102,8 @@ function explained(claims: readonly Claim[], event?: Claim): { why: Claim[]; adv
     return claim(isUsual(one) ? text : text.replace(/ Usual(?:ly| causes) .*/, ''), one)
   })
   const { advice } = facts[0]?.explanation ?? {}
-  const why = claims.toSpliced(citing ? claims.indexOf(citing) + 1 : claims.length, 0, ...meanings)
+  const last = citing ?? claims.findLast(({ text }) => !text.startsWith('Possib'))
+  const why = claims.toSpliced(last ? claims.indexOf(last) + 1 : 0, 0, ...meanings)
   return { why, advice: advice ? claim(advice, facts[0]) : undefined }
 }
 

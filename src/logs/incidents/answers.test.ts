@@ -42,7 +42,6 @@ describe('logs of Pacemaker 2.1.5 show the fault that the lab injected', () => {
     const chain = answers[0]?.chain ?? []
     expect(answers.filter(({ severity }) => severity === 'fault')).toHaveLength(1)
     expect([...new Set(chain.map(({ role }) => role))]).toEqual([
-      'context',
       'trigger',
       'decision',
       'fencing',

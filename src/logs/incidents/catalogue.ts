@@ -164,8 +164,7 @@ export const advice: ByAspect<Text> = {
       : "Read that client's own log: it shows whether its host, its corosync-qdevice or the network failed.",
   'ticket-renewal': 'Check the other members, the network to them, and the handler if there is one.',
   replication: "Check DRBD's own network, and `drbdadm status` on the peer.",
-  'sbd-disk':
-    "Check the paths to sbd's disks, and `sbd -d DEVICE dump`: its watchdog timeout must outlast a failover of the paths.",
+  'sbd-disk': "Check the paths to sbd's disks: the watchdog timeout in `sbd dump` must outlast their failover.",
   servant: "Read corosync's log of that time on all nodes.",
   dlm: 'See `dlm_tool ls` and `dlm_tool status`.',
   reload: 'Run `muster check` on the new corosync.conf.',

@@ -3,6 +3,7 @@ import { duration } from '../duration.ts'
 import { describe } from '../facts/describe.ts'
 import { type Fact, followsForCertain, minute, second, upAgain } from '../facts/fact.ts'
 import { pacemaker } from '../facts/wordings/pacemaker.ts'
+import { supports } from '../state/claims.ts'
 import { factOf, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
@@ -38,6 +39,7 @@ export const fencingAccount: Narrator = (period, state) => {
   return {
     ...(isOfProxmox(first) && { usually: 'Usually the node went down, or lost its network.' }),
     ...result,
+    ...(done && restart && supports(state, both) && recoveryOf(restart, [], state, node, until)),
     ...trigger,
     meaning: [...(result.meaning ?? []), ...(trigger.meaning ?? []), ...(first.host === node ? [] : [race, both])],
     advice: [...(result.advice ?? []), delay, ...(trigger.advice ?? [])],
@@ -164,8 +166,8 @@ function triggerOf(period: Period, state: State): Draft {
   const failures = [...state.current('operation', first.at, 10 * minute), ...state.periods('record')]
   const failed = failures.find(({ facts }) => facts.some(one => one.node === node && isBlamed(one)))
   // The connection to a remote node is a resource with its name.
-  const connection = failures.find(one => one.first.resource === node && one.first.at <= first.at + second)
-  if (connection?.aspect === 'operation') return { cause: connection, stated }
+  const connection = failures.find(one => one.aspect === 'operation' && one.first.resource === node)
+  if (connection) return { cause: connection, stated }
   if (failed && (!given || blamed || /resource failure/.test(reason))) {
     const rule =
       'By default only a failed stop leads to a fencing, so either that failed too, or the failed operation has on-fail=fence.'

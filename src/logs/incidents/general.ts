@@ -26,7 +26,6 @@ function generalAccount(period: Period, state: State): Account {
   const [advice, remedy, cure] = [catalogue.advice, catalogue.remedies, catalogue.cures].map(table =>
     worded(table[aspect]),
   )
-  const usual = catalogue.usualCauses[aspect]
   return {
     period,
     event: say`${main}`,
@@ -36,7 +35,7 @@ function generalAccount(period: Period, state: State): Account {
     cause: isStale || (cause && followsInLog(cause.first, period.last)) ? undefined : cause,
     stated: false,
     reasons: supported(state, catalogue.reasons[aspect], main),
-    usually: usual && `Usually ${usual}.`,
+    usually: catalogue.usualCauses[aspect] && `Usually ${catalogue.usualCauses[aspect]}.`,
     end,
     outcome: [outcomeOf(period, cure)],
     advice: supported(state, [advice, remedy && lasting(period, remedy)], main),

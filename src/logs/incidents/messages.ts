@@ -84,9 +84,9 @@ export function possibleCause(path: readonly [Account, ...Account[]], state: Sta
   const cited = path.flatMap(one => [...one.period.facts, ...one.reasons.flatMap(({ from }) => from)])
   const said = new Set(cited.flatMap(({ kind, reason }) => (kind.startsWith('agent-') && reason) || []))
   const isNew = (one: Fact) => !cited.includes(one) && !said.has(one.reason ?? '') && !followsInLog(one, onset)
-  const hosts = [period.node, first.node, unnamedHost]
+  const hostsFor = (kind: FactKind) => [kind !== 'load' && period.node, first.node, unnamedHost]
   const earlier = (kind: FactKind) =>
-    state.all(kind, {}, at - 60 * minute, at).filter(one => hosts.includes(one.host) && isNew(one))
+    state.all(kind, {}, at - 60 * minute, at).filter(one => hostsFor(kind).includes(one.host) && isNew(one))
   const [trouble] = hostTroubles.flatMap(kind => earlier(kind).findLast(one => lastTime(one) >= at - 2 * minute) ?? [])
   // By default the kernel reports a task two to four minutes after it began to hang.
   const hasTimedOut = facts.some(({ kind }) => kind === 'operation-timeout')

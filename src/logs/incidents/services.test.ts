@@ -191,3 +191,21 @@ test('a resource that was disabled in the CIB is switched off until its target-r
   expect(await first(set)).toMatch(/^target-role of db was set to Stopped.*No recognised line shows that it was reset/)
   expect(await first(set, removal)).toMatch(/Yes, as of 10:00:30: target-role of db was removed/)
 })
+
+test('a fenced node is not back if the status that shows it has no quorum', async () => {
+  const log = journal(
+    '00:00 pacemaker-controld notice: Peer beta was terminated (reboot) by alpha on behalf of crmd.1: OK',
+  )
+  const ended = async (quorum: string) => {
+    const text = `Current DC: beta - partition ${quorum} quorum\nOnline: [ beta ]`
+    return (await diagnosed([log], { statuses: [{ file: 'status', text }] })).answers[0]?.ended
+  }
+  expect([await ended('with'), await ended('WITHOUT')]).toEqual([true, false])
+})
+
+test("the load of a host is context of its own failure, and not of another node's loss", async () => {
+  const load = '00:00 pacemaker-controld notice: High CPU load detected: 9.100000'
+  const { answers } = await diagnosed([journal(`${load}\n${result('00:10', 'monitor', 'db', 'Timed out after 10s')}`)])
+  expect(answers[0]?.chain[0]).toMatchObject({ role: 'context', text: expect.stringContaining('high CPU load') })
+  expect(await first(load, '00:10 pacemaker-controld notice: Node beta state is now lost')).not.toMatch(/CPU load/)
+})

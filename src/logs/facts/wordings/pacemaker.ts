@@ -150,6 +150,8 @@ export const pacemaker: Wordings = {
       'active-twice',
       /(?:\S+ )?[Rr]esource (?:\w+::\w+:)?<resource> (?:\(\S+\) )?(?:is|might be|appears to be) active on (?<count>\d+) nodes/,
     ),
+    // A side without quorum logs this for what runs on the other side, which may stop it.
+    line(undefined, /(?:Actions: |\* )?Stop .* due to no quorum \(blocked\)$/),
     line(
       'blocked',
       /(?:Actions: |\* )?(?<action>Start|Stop|Move|Promote|Demote|Recover|Restart) +<resource>\s+\(.*?(?:\) +due to (?<reason>.*) \(blocked\)|\) +blocked| - blocked\))$/,
