@@ -1,4 +1,6 @@
 import type { Placements } from '../advise/status/placements.ts'
+import { printXml } from '../formats/cib/print-xml.ts'
+import type { Element } from '../formats/cib/xml.ts'
 import { decide } from '../policy/decide.ts'
 import { Intractable } from '../policy/intractable.ts'
 import { placementsOf } from '../policy/scores.ts'
@@ -13,7 +15,7 @@ export async function placementsIn(file: string, name: string, resources: readon
   const placements = new Map<string, { file: string; reason: string }>()
   const { root } = await openCib(file)
   try {
-    const decision = root && decide(root, Math.floor(Date.now() / 1000))
+    const decision = root && decide(root, timeOf(root))
     for (const resource of resources.filter(one => decision && placementsOf(decision, one).length === 1)) {
       const [{ explanation = [], rejected = {} } = {}] = decision ? explanationsOf(decision, resource) : []
       const nodes = Object.entries(rejected).flatMap(([node, reason]) =>
@@ -29,4 +31,10 @@ export async function placementsIn(file: string, name: string, resources: readon
     if (!(error instanceof WrongRequest || error instanceof Intractable)) throw error
   }
   return placements
+}
+
+/** A CIB may be explained long after its locks and rules have expired, so it is read as of its latest operation. */
+function timeOf(root: Element): number {
+  const times = [...printXml(root).matchAll(/ last-rc-change="(\d+)"/g)].map(([, seconds]) => Number(seconds))
+  return times.reduce((a, b) => Math.max(a, b), 0) || Math.floor(Date.now() / 1000)
 }
