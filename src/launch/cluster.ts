@@ -1,4 +1,3 @@
-import { createSocket } from 'node:dgram'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { isIPv4 } from 'node:net'
 import path from 'node:path'
@@ -10,6 +9,7 @@ import type { Status } from '../runtime/control/event-log.ts'
 import { sleep } from '../runtime/host/timer.ts'
 import type { ResourcesStatus } from '../runtime/resources/status.ts'
 import { printFaults, type ScriptedFault, scriptCommand } from '../simulate/fault-script.ts'
+import { reservePort } from './ports.ts'
 import { answerOf, type NodeProcess, nodeProcess } from './processes.ts'
 import { until } from './until.ts'
 
@@ -223,29 +223,9 @@ export async function onLoopback(conf: CorosyncConf): Promise<CorosyncConf> {
     ...node,
     address: local ? node.address : `127.0.${i >> 8}.${(i & 255) + 1}`,
   }))
-  const port = await freePort(
+  const port = await reservePort(
     nodes.map(node => node.address),
     conf.totem.port,
   )
   return { ...conf, nodes, totem: { ...conf.totem, transport: 'udpu', encrypted: false, port } }
-}
-
-/** Returns `wanted` if that port is free on all addresses, and otherwise another free port. */
-async function freePort(addresses: readonly string[], wanted: number): Promise<number> {
-  for (let port = wanted, tries = 0; tries < 50; tries++, port = 20_000 + ((port * 31 + 7919) % 40_000)) {
-    const free = await Promise.all(addresses.map(address => isFree(address, port)))
-    if (free.every(Boolean)) return port
-  }
-  throw new Error('no free UDP port was found on loopback')
-}
-
-function isFree(address: string, port: number): Promise<boolean> {
-  return new Promise(resolve => {
-    const socket = createSocket('udp4')
-    socket.once('error', () => {
-      socket.close()
-      resolve(false)
-    })
-    socket.bind({ port, address, exclusive: true }, () => socket.close(() => resolve(true)))
-  })
 }

@@ -85,9 +85,11 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
     // The IPC channel closes when this process exits, for any reason. The node then exits too.
     const made = spawn(process.execPath, [cli, ...args.map(String)], { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] })
     let rest = ''
+    let lastLine = ''
     made.stderr?.setEncoding('utf8').on('data', (text: string) => {
       const lines = (rest + text).split('\n')
       rest = lines.pop() ?? ''
+      lastLine = lines.at(-1) ?? lastLine
       for (const line of lines) options.log(line)
     })
     exited = new Promise(resolve => {
@@ -98,7 +100,10 @@ export function nodeProcess(options: ProcessOptions): NodeProcess {
       made.on('close', (code, signal) => {
         child = undefined
         if (!expected && rebooted && signal === 'SIGKILL') reboot(rebooted)
-        else if (!expected) surprises.push(`node ${id} exited unexpectedly (${signal ?? `exit ${code}`})`)
+        else if (!expected)
+          surprises.push(
+            `node ${id} exited unexpectedly (${signal ?? `exit ${code}`})${lastLine && `. Its last line: ${lastLine}`}`,
+          )
         resolve(code ?? 1)
       })
     })

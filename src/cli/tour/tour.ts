@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { conform } from '../../../conformance/checker/traces/conform.ts'
 import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
+import { shellWord } from '../../core/shell.ts'
 import type { TProgram } from '../../lang/typed.ts'
 import { compileBriefly } from '../../policy/compile-briefly.ts'
 import { ink } from '../../search/explore-models.ts'
@@ -42,7 +43,7 @@ export async function run(options: { readonly json?: boolean }): Promise<number>
   const good = wrong.length === 0
   parts.push({ what: 'run', good, told: good ? ran : wrong.join('; '), ...(timedOut && { timedOut: true }) })
   print('\n3/3  Checking every recorded step against the same specs.')
-  const conformance = await checkTraces(specs.program, stage, folder, timedOut)
+  const conformance = await checkTraces(specs.program, stage, timedOut)
   parts.push(conformance)
   if (conformance.good) rmSync(folder, { recursive: true, force: true })
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, parts }, null, 2)}\n`)
@@ -50,22 +51,17 @@ export async function run(options: { readonly json?: boolean }): Promise<number>
   return exitCodeOf(parts)
 }
 
-async function checkTraces(
-  program: TProgram,
-  { traces }: Deployment,
-  folder: string,
-  timedOut: boolean,
-): Promise<Part> {
+async function checkTraces(program: TProgram, { traces }: Deployment, timedOut: boolean): Promise<Part> {
   const laws = await lawsOf(program)
   // A process that was slow to start may have no trace yet.
   const groups = [traces.ring, traces.other, traces.booth].map(files => (timedOut ? files.filter(existsSync) : files))
-  const judgements = groups.filter(files => files.length > 0).map(files => conform(files, laws))
+  const judgements = groups.filter(files => files.length > 0).map(files => ({ ...conform(files, laws), files }))
   const rejected = judgements.find(one => one.judgement === 'rejected')
   const bad = rejected ?? judgements.find(one => one.judgement !== 'accepted')
   const sum = (of: (one: (typeof judgements)[number]) => number) => judgements.reduce((all, one) => all + of(one), 0)
   const properties = new Set(judgements.flatMap(one => one.properties))
   const told = bad
-    ? `the traces in ${folder} are ${bad.judgement}: run muster conform for details`
+    ? `the traces are ${bad.judgement}: for details, run ${commandName()} conform ${bad.files.map(shellWord).join(' ')}`
     : `${sum(one => one.events).toLocaleString('en-GB')} recorded events of ${sum(one => one.lives)} process starts replayed: each effect and state matches the spec, and ${properties.size} properties held`
   return { what: 'conform', good: bad === undefined, told, ...(timedOut && bad && !rejected && { timedOut: true }) }
 }

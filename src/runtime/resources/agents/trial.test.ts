@@ -41,6 +41,14 @@ test('Trial keeps apart nodes and instances that share a folder', async () => {
   expect((await Promise.all(codes)).map(({ code }) => code)).toEqual([0, 7, 7])
 })
 
+test('Trial keeps apart two clusters with equal names', async () => {
+  const [one, other] = [1, 2].map(() => bench({ state: bench().folder }).executor)
+  const task = (name: string) => operation(name, { provider: 'muster', type: 'Trial' })
+  await one?.run(task('start'))
+  expect(await one?.run(task('monitor'))).toMatchObject({ code: 0 })
+  expect(await other?.run(task('monitor'))).toMatchObject({ code: 7 })
+})
+
 test('Trial fails as asked: by name, on one node, or while a file exists', async () => {
   const { run, folder } = trial()
   const failing = (fail: string) => ({ parameters: new Map([...Object.entries({ state: `${folder}/`, fail })]) })

@@ -166,11 +166,13 @@ function isRunning(state: string): boolean {
 }
 
 function stateFile(): string {
-  const state = env.OCF_RESKEY_state || path.join(tmpdir(), `muster-trial-${userInfo().uid}/`)
+  // Several clusters on one machine may have equal names of nodes and resources.
+  const chosen = env.OCF_RESKEY_state || (env.MUSTER_STATE && path.join(env.MUSTER_STATE, 'trial/'))
+  const state = chosen || path.join(tmpdir(), `muster-trial-${userInfo().uid}/`)
   const folder = state.endsWith('/') || statSync(state, { throwIfNoEntry: false })?.isDirectory()
   try {
-    // The default path is predictable, so another user could create it first.
-    if (!env.OCF_RESKEY_state) makeTrustedFolder(state, 0o700)
+    // The path under /tmp is predictable, so another user could create it first.
+    if (!chosen) makeTrustedFolder(state, 0o700)
     else mkdirSync(folder ? state : path.dirname(state), { recursive: true, mode: 0o700 })
   } catch (error) {
     throw new Failure(badArguments, `state cannot be kept: ${(error as Error).message}`)
