@@ -86,9 +86,11 @@ function resourceLines({ resources, nodes }: ResourcesStatus): readonly string[]
 
 function stateText(one: ResourceStatus, nodes: readonly NodeStatus[]): string {
   const { on, promoted = [], failedOn = [], doing } = one
-  // The resource may or may not still run on an unclean node.
-  const marked = (node: string) =>
-    nodes.some(({ name, is }) => name === node && is === 'unclean') ? `${node} (UNCLEAN)` : node
+  // The resource may or may not still run on a node that has left.
+  const marked = (node: string): string => {
+    const state = nodes.find(({ name }) => name === node)?.is
+    return state === 'unclean' || state === 'offline' ? `${node} (${state.toUpperCase()})` : node
+  }
   const role = (title: string, those: readonly string[]): readonly string[] =>
     those.length === 0
       ? []

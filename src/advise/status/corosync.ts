@@ -151,7 +151,7 @@ function ofLinks(lines: Output): readonly Trouble[] {
         trouble(
           'error',
           down[0].at,
-          `Node ${node} is not reached on any link. It is down, its corosync does not run or has another key, or the network is in the way.`,
+          `Node ${node} is not reached on any link. It is down, its cluster daemon does not run or has another key, or the network is in the way.`,
           next,
         ),
       )

@@ -47,12 +47,13 @@ function pastFencing(at: Line, { target, delegate, client = '', origin = 'the DC
   const when = time ? ` at ${time}` : ''
   if (delegate === 'a human') return trouble('note', at, `An operator confirmed${when} that ${target} was down.`)
   const fenced = `${target} was fenced${delegate ? ` by ${delegate}` : ''}${when}`
-  if (client && !/^(?:crmd|pacemaker-controld|pacemaker-fenced|stonith-ng)$/.test(client))
+  const isDecided = /^(?:crmd|pacemaker-controld|scheduler)$/.test(client)
+  if (client && !isDecided && !/^(?:pacemaker-fenced|stonith-ng)$/.test(client))
     return trouble('note', at, `${fenced}, because ${client} on ${origin} asked for it.`)
   return trouble(
     'note',
     at,
-    `${fenced}${/^(?:crmd|pacemaker-controld)$/.test(client) ? ', as the cluster had decided' : ''}. A status does not show why.`,
+    `${fenced}${isDecided ? ', as the cluster had decided' : ''}. A status does not show why.`,
     `muster explain on the log of ${origin}`,
   )
 }

@@ -1,7 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
-import { resourcesText } from '../../report/resources-text.ts'
+import { looksLikeStatusPart } from '../../formats/cib/recognise.ts'
+import { fenceHistoryText, resourcesText } from '../../report/resources-text.ts'
+import { printStatus } from '../../report/status-text.ts'
 import { failureText } from '../../runtime/resources/log-texts.ts'
 import { troublesIn } from './status.ts'
 
@@ -30,6 +32,7 @@ test.each([
   [{ db: cloned }, /dbs.*promoted/],
   [{ quorate: false, b: { is: 'offline' } }, /^error: The partition of a has no quorum.*muster quorum/],
   [{ b: { is: 'unclean' }, db: { on: ['b'] } }, /^error: b is unclean/],
+  [{ b: { is: 'offline' }, db: { on: ['b'] } }, /b is offline, but is still shown with db/],
   [{ b: { is: 'standby' } }, /^note: b is in standby/],
   [{ db: { on: [], doing: ['start on b'] } }, /^open: db is still starting on b.*$/],
   [{ db: { on: [], disabled: true } }, /^note: Disabled/],
@@ -59,4 +62,44 @@ test('every failed operation that Muster prints is reported', () => {
     expect(text).toContain(more.reason)
   })
   fc.assert(property, { seed: 57 })
+})
+
+const link = (link, up) => ({ node: 2, link, up, mtu: 1500, address: '10.0.0.2' })
+
+test.each([
+  [{}, /^note: Quorate: 2 of 2 .*\nnote: Node 2 is connected on every link.*$/],
+  [{ links: [link(0, true), link(1, false)] }, /^error: Link 1 to node 2 is down; another .* muster status on node 2/],
+  [{ quorate: false, totalVotes: 1, quorum: 2 }, /^error: No quorum.* muster quorum expected 1/],
+  [{ quorate: false, totalVotes: 1 }, /^error: No quorum.*wait_for_all(?!.*quorum expected)/],
+  [{ phase: 'Gather' }, /^open: The node is forming a ring/],
+  [{ quorate: undefined, expectedVotes: undefined }, /^open: The node is forming a ring/],
+  [{ satellites: { 101: 1, 102: null } }, /^open: These satellites have no parent: 102\./],
+])('muster status with %j', (parts, expected) => {
+  const text = printStatus({
+    ...{ node: 1, uptime: 900, incarnation: 0, phase: 'Operational', ring: '1.d', members: [1, 2], counters: {} },
+    ...{ quorate: true, expectedVotes: 2, totalVotes: 2, quorum: 1, links: [link(0, true)], ...parts },
+  })
+  expect(looksLikeStatusPart(text)).toBe(true)
+  expect(found(text)).toMatch(expected)
+})
+
+test('every fencing in the history that Muster prints is reported with its result', () => {
+  const event = fc.record({
+    target: fc.constantFrom('b', 'db-2.example.org'),
+    action: fc.constantFrom('reboot', 'off'),
+    origin: fc.constantFrom(null, 'c'),
+    status: fc.constantFrom('success', 'failed', 'pending'),
+    via: fc.constantFrom('device', 'watchdog', 'confirmation'),
+  })
+  const property = fc.property(event, one => {
+    const at = one.status === 'pending' ? null : '2026-01-02T10:00:00.000Z'
+    const text = fenceHistoryText([{ ...one, executor: 'a', at }])
+    const success = `was fenced by ${one.via === 'watchdog' ? 'its watchdog' : 'a'} at ${at}, ${one.origin ? 'because' : 'as'}`
+    const result = { success, failed: 'failed.', pending: 'is pending' }[one.status]
+    expect(looksLikeStatusPart(text)).toBe(true)
+    expect(found(text)).toContain(`${one.target} ${one.via === 'confirmation' ? 'was down' : result}`)
+    expect(found(text)).not.toContain('stonith_admin')
+  })
+  fc.assert(property, { seed: 57 })
+  expect(found(fenceHistoryText([]))).toMatch(/^note: No node has been fenced/)
 })

@@ -1,5 +1,6 @@
 import { musterHeading } from '../../formats/cib/text/muster-status.ts'
-import type { StatusText, Trouble } from './trouble.ts'
+import { historyLine, nodeHeading } from '../../formats/muster-outputs.ts'
+import { type Line, type StatusText, type Trouble, trouble } from './trouble.ts'
 
 const counterparts: readonly (readonly [RegExp, string])[] = [
   [/crm_resource --cleanup -r (\S+)(?: -N \S+)?/g, 'muster resource cleanup $1'],
@@ -7,12 +8,42 @@ const counterparts: readonly (readonly [RegExp, string])[] = [
   [/corosync-quorumtool -s/g, 'muster quorum'],
   [/stonith_admin --history \S+(?: --verbose)?/g, 'muster fence history'],
   [/stonith_admin --confirm/g, 'muster fence confirm'],
-  [/systemctl status pacemaker/g, 'systemctl status muster'],
+  [/stonith_admin --list \S+ names the devices that can fence it/g, 'the logs of the members have the reason'],
+  [/corosync-cfgtool -s/g, 'muster status'],
+  [/corosync-quorumtool -e/g, 'muster quorum expected'],
+  [/systemctl status (?:pacemaker|corosync)(?!-)/g, 'systemctl status muster'],
 ]
+
+/** The lines of Muster's outputs that have no counterpart in those of corosync and Pacemaker. */
+const ownLines: readonly (readonly [RegExp, Trouble['severity'], meaning: string, next?: string])[] = [
+  [/^No node has been fenced since the cluster started\.$/, 'note', '$&'],
+  [
+    /^(?:phase (?:Gather|Commit|Recovery|unknown)|quorate unknown|synchronising ring \S+ with [\d ]+)$/,
+    'open',
+    'The node is forming a ring. Its members and votes may be those of the previous one.',
+    'muster status again; if it lasts, muster explain on the log of this node',
+  ],
+  [/^satellites without a parent ([\d ]+)$/, 'open', 'These satellites have no parent: $1.', 'muster status there'],
+  [/^group state blocked: (.*)/, 'error', 'The group with views is blocked: $1.'],
+  [/^local process evicted$/, 'open', 'The local process was evicted from its group.'],
+]
+
+export function musterTroubles(lines: readonly Line[]): Trouble[] {
+  return lines.flatMap(at => {
+    const found = ownLines.find(([pattern]) => pattern.test(at.text))
+    if (!found) return []
+    const [pattern, severity, meaning, next] = found
+    return trouble(severity, at, at.text.replace(pattern, meaning), next)
+  })
+}
 
 /** Words the advice on a status of Muster with Muster's commands. */
 export function withMusterCommands(troubles: readonly Trouble[], texts: readonly StatusText[]): readonly Trouble[] {
-  const files = new Set(texts.filter(({ text }) => musterHeading.test(text)).map(({ file }) => file))
+  const files = new Set(
+    texts
+      .filter(({ text }) => [musterHeading, nodeHeading, historyLine].some(one => one.test(text)))
+      .map(({ file }) => file),
+  )
   return troubles.map(one =>
     one.next && files.has(one.file)
       ? { ...one, next: counterparts.reduce((next, pair) => next.replace(...pair), one.next) }

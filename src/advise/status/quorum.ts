@@ -13,6 +13,8 @@ interface Votes {
   readonly expected: number
   readonly needed: number
   readonly quorate: boolean | undefined
+  /** The output is that of `muster status`, which has no flags. */
+  readonly isOfMuster: boolean
   /** The name or address of each member, by its id. */
   readonly members: ReadonlyMap<number, string>
 }
@@ -63,6 +65,7 @@ function votesIn(all: readonly Line[]): readonly Votes[] {
       expected,
       needed,
       quorate,
+      isOfMuster: lines.some(({ text }) => /^phase \w+$/.test(text)),
       members: new Map(
         lines.flatMap(({ text }) => {
           const [, id, name] = /^(0x[\da-f]+|\d+) \d+ (?:\S+ )??(\S+)(?: \(local\))?$/.exec(text) ?? []
@@ -108,7 +111,7 @@ export function quorumTroubles(lines: readonly Line[]): readonly Trouble[] {
     all.findLast(
       other => other.node === one.node && other.node !== '' && other.time > one.time && isSameCluster(one, other),
     )
-  const present = all.filter(one => !laterOf(one))
+  const present = all.filter(one => !laterOf(one) && !all.some(other => saysMore(other, one)))
   const isProxmox = lines.some(({ text }) => /^(?:Config Version: |Secure auth: |Node ID: 0x)/.test(text))
   const past = all.flatMap(one => {
     const later = laterOf(one)
@@ -124,6 +127,12 @@ export function quorumTroubles(lines: readonly Line[]): readonly Trouble[] {
   const alone = present.filter(({ node, field, expected }) => node !== '' && field('Nodes') === '1' && expected > 1)
   const own = present.flatMap(one => qualified(ofQuorum(one, isProxmox), one))
   return [...qualified(ofSplit(alone), ...alone), ...past, ...commanded, ...own]
+}
+
+/** Whether an output has the same votes as one of `muster status` on its node, and also the flags. */
+function saysMore(other: Votes, one: Votes): boolean {
+  const same = (['node', 'total', 'expected', 'quorate'] as const).every(key => other[key] === one[key])
+  return same && one.isOfMuster && !other.isOfMuster
 }
 
 /** Whether an output has quorum with all the votes that an earlier one expected and lacked. */
@@ -169,7 +178,7 @@ function ofSplit(alone: readonly Votes[]): readonly Trouble[] {
 const links = 'corosync-cfgtool -s here, and systemctl status corosync on the missing nodes'
 
 function ofQuorum(
-  { at, lines, field, total, expected, needed, quorate }: Votes,
+  { at, lines, field, total, expected, needed, quorate, isOfMuster }: Votes,
   isProxmox: boolean,
 ): readonly Trouble[] {
   const flags = field('Flags')
@@ -194,7 +203,8 @@ function ofQuorum(
     ]
   }
   const votes = `${total} of ${expected} votes are present, and quorum needs ${needed}`
-  const isPair = expected === 2 && needed === 2 && !/LastManStanding|AutoTieBreaker/.test(flags)
+  const isByMajority = !isOfMuster && !/LastManStanding|AutoTieBreaker/.test(flags)
+  const isPair = expected === 2 && needed === 2 && isByMajority
   const pair = isPair
     ? ' With two votes, neither node has quorum alone: that needs a third vote, as of a quorum device.'
     : ''
@@ -208,6 +218,10 @@ function ofQuorum(
       return report(
         ', but wait_for_all withholds it until all nodes have been seen together. That applies after each start, and two_node switches it on.',
       )
+    if (total >= needed)
+      return report(
+        '. The votes would suffice, so an option such as wait_for_all withholds it, or the ring is changing.',
+      )
     const cause = `The other voters are down or out of reach${field('Nodes') === '1' && expected > 2 ? ', or this node is cut off' : ''}.`
     if (device.length > 0)
       return report(
@@ -218,10 +232,7 @@ function ofQuorum(
     return report(rest, `${links}; only if those are surely off, ${lower}`)
   }
   if (total >= expected) return [trouble('note', at, `Quorate: ${votes}.${pair}`), ...device]
-  const margin =
-    total === needed && !/LastManStanding|AutoTieBreaker/.test(flags)
-      ? ', so the loss of one more vote ends quorum'
-      : ''
+  const margin = total === needed && isByMajority ? ', so the loss of one more vote ends quorum' : ''
   const cause = device.length > 0 ? '' : ' The other voters are down or out of reach.'
   // The device comes first, as the cause of a missing vote.
   return [

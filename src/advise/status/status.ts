@@ -4,13 +4,14 @@ import { isMonitorXml, isXml } from '../../formats/cib/recognise.ts'
 import { statementsOf } from '../../formats/cib/text/lines.ts'
 import { monitorText } from '../../formats/cib/text/monitor-xml.ts'
 import { withMusterTranslated } from '../../formats/cib/text/muster-status.ts'
+import { withNodeOutputsTranslated } from '../../formats/muster-outputs.ts'
 import { wrapped } from '../../report/check-text.ts'
 import { some } from '../cib/finding.ts'
 import { quorumDoubts } from './across-tools.ts'
 import { corosyncTroubles, loopbackTroubles } from './corosync.ts'
 import { drbdTroubles } from './drbd.ts'
 import { hanaTroubles } from './hana.ts'
-import { withMusterCommands } from './muster.ts'
+import { musterTroubles, withMusterCommands } from './muster.ts'
 import { pacemakerTroubles } from './pacemaker.ts'
 import { hasAllVotes, quorumTroubles } from './quorum.ts'
 import { sbdTroubles } from './sbd.ts'
@@ -58,6 +59,7 @@ function shownIn(texts: readonly StatusText[]): readonly Trouble[] {
     ...quorumTroubles(lines).map(ofVotes),
     ...corosyncTroubles(lines),
     ...toolTroubles(lines, texts, isComplete),
+    ...musterTroubles(lines),
     ...hanaTroubles(lines),
     ...sbdTroubles(lines),
     ...boothTroubles(lines),
@@ -94,12 +96,14 @@ export function statusLinesOf(texts: readonly StatusText[]): readonly IndentedLi
 
 function linesIn(file: string, output: string): readonly IndentedLine[] {
   const text = isMonitorXml(output) ? monitorText(output) : isXml(output) ? '' : unwrapped(output)
-  return withoutSimulated(withMusterTranslated(statementsOf(text))).flatMap(({ line, indent, text: statement }) =>
-    statement
-      .slice(0, most.ofLine)
-      .split(lostBreak)
-      .map(part => ({ file, line, indent, text: normalised(part) })),
+  const lines = withoutSimulated(withMusterTranslated(statementsOf(text))).flatMap(
+    ({ line, indent, text: statement }) =>
+      statement
+        .slice(0, most.ofLine)
+        .split(lostBreak)
+        .map(part => ({ file, line, indent, text: normalised(part) })),
   )
+  return withNodeOutputsTranslated(lines)
 }
 
 function normalised(line: string): string {

@@ -1,3 +1,4 @@
+import { historyLine, nodeHeading } from '../muster-outputs.ts'
 import { fencingEntry } from './text/fencing-entry.ts'
 /** Whether the XML reader should take a text. It also takes an empty text, for which it reports an error. */
 export function isXml(text: string): boolean {
@@ -27,6 +28,8 @@ export function looksLikeResourceList(head: string): boolean {
 }
 
 const statusParts = [
+  nodeHeading,
+  historyLine,
   /^[>\t ]{0,20}(?:\d+: cs:\w+ (?:ro|st):|\S+ (?:node-id:\d+ )?role:(?:Primary|Secondary)\b|\d+:\S{1,200} {1,80}[A-Z]\S{1,80} {1,80}(?:Primar|Second)\w{0,3}[/(]|\S{1,3} ResourceName {1,200}\S{1,3} Node .{1,300} Usage )/m,
   /^[>\t ]{0,20}Hosts +clone_state |^[>\s*+]{0,20}hana_\w{3}_roles\s{1,40}: /m,
   /^[>\t ]{0,20}\d{1,3}[\t ]{1,20}[\w.-]{1,80}[\t ]{1,20}(?:reset|off|crashdump)[\t ]{1,20}[\w.-]+\s*$/m,

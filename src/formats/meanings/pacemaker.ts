@@ -130,6 +130,7 @@ export const pacemakerMeanings: Meanings = {
       'The node cannot join the DC, and Pacemaker stops on that node. Usually their versions do not fit, as when an older node returns during a rolling upgrade.',
       'Read the reason in the log of the DC, and compare `pacemakerd --features` on the nodes.',
     ],
+    ['note', /^Shutdown complete$/, 'Pacemaker ended on this node, at a request or after a fatal error.'],
     [
       'possible',
       /\d resources? (?:was|were) active at shutdown/,

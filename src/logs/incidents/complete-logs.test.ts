@@ -263,3 +263,15 @@ test('a start that fails again after its cleanup needs another, though the resou
     00:21 crmd notice: Result of start operation for web on beta: ok`
   expect(await report(log)).toMatch(/failed again after the cleanup.*^Over: +Yes.*^Do: [^\n]*--cleanup -r web/ms)
 })
+
+test('the answer on a node without quorum says where its resources run now', async () => {
+  const log = `00:00 corosync [QUORUM] This node is within the non-primary component and will NOT provide any services.
+    00:01 pengine notice: * Stop web ( alpha ) due to no quorum
+Jan 02 10:00:03 beta crmd[7]: notice: Result of start operation for web on beta: ok`
+  expect(await report(log)).toMatch(/^Over: .*quorum returned\. Meanwhile web was started on beta\./m)
+})
+
+test('a link that goes down after a node has left without a symptom does not prove a fault', async () => {
+  const log = '00:00 muster node 1: beta (node 2) has left\n00:03 muster node 1: link 0 to node 2 is down'
+  expect(await report(log)).toMatch(/^Why: .*it was stopped, or the network/m)
+})

@@ -3,6 +3,7 @@ import { minute, second, skew } from '../facts/fact.ts'
 import { factOf } from '../state/periods.ts'
 import type { Narrator } from './account.ts'
 import { commandsFor, ofProxmox } from './commands.ts'
+import { takeoverAfter } from './recovery.ts'
 import { claim, lasting, say, timed } from './sentences.ts'
 
 /** Pacemaker respawns these on a node that keeps running. */
@@ -31,7 +32,7 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
     const added = `It came with a reload of corosync.conf, which may have added a node${end ? ': quorum then waits until that has joined' : ' that has not joined'}.`
     return {
       advice,
-      outcome,
+      outcome: [...outcome, takeoverAfter(period, state)],
       // The other stacks log what they stop.
       meaning: commands === ofProxmox ? meaning : [],
       reasons: [device !== cause && say`At that time ${device?.first}.`, claim(added, reload)],

@@ -1,5 +1,7 @@
 import { type Fact, isOfFenceDevice, minute, second, skew } from '../facts/fact.ts'
 import { groupedBy } from '../grouped.ts'
+import type { Claim } from '../state/claims.ts'
+import type { Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft } from './account.ts'
 import { claim, namesIn, open, overSince, say, sentence, timed, unless } from './sentences.ts'
@@ -53,6 +55,13 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
     ],
   ]
   return { end, outcome, evidence: [...starts, back] }
+}
+
+/** Says where the resources were started that a node gave up when it lost quorum. */
+export function takeoverAfter({ node, first: { at }, end }: Period, state: State): Claim {
+  const stops = ofServices(state.all('planned', { node }, at - 10 * second, at + minute / 2))
+  const starts = stops[0] && !end ? startsAfter(stops[0], stops, state).filter(one => one.node !== node) : []
+  return claim(`Meanwhile ${startedText(starts)}.`, ...starts)
 }
 
 /** Leaves out the plans for fence devices, which serve no client, unless there are no others. */

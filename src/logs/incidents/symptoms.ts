@@ -57,7 +57,10 @@ export function linkEvidence({ host, at }: Fact, lost: string[], symptoms: Sympt
   const died = `No leave message came from ${nodeList(lost)}. Usually the host or its corosync has failed, or the network to it.`
   return [
     links.length > 0 && claim(`${which} went down${ahead}: ${where}.`, ...links, token),
-    claim(`The link to ${after?.node} went down right after: ${where}.`, after),
+    claim(
+      `The link to ${after?.node} went down right after: ${token || unclean ? '' : 'it was stopped, or '}${where}.`,
+      after,
+    ),
     claim(`No link to ${unlinked?.node} was left: ${where}.`, unlinked),
     logsLinks && unless([['link-down', 'unlinked'], { host }, at - 2 * minute, at + 10 * second], hung, token),
     isAlone && claim(`${stopped} It was left alone, so ${where}.`, token),

@@ -30,7 +30,7 @@ function linesOf(listener: (log: (event: string, text: string) => void) => Liste
 const planned = (...results: Results): object => plannedAfter([], results)
 
 type Results = readonly (readonly [Job, number])[]
-function plannedAfter(onAlpha: Results, onBeta: Results): object {
+function plannedAfter(onAlpha: Results, onBeta: Results, { settings } = cluster.cib): object {
   const [alpha, beta] = cluster.cib.nodes.items as [NodeEntry, NodeEntry]
   const historyOf = (results: Results) =>
     results.reduce(
@@ -38,7 +38,7 @@ function plannedAfter(onAlpha: Results, onBeta: Results): object {
       emptyHistory,
     )
   const nodes = List.of(asOnline(alpha, historyOf(onAlpha)), asOnline(beta, historyOf(onBeta)))
-  const transition = schedule(rec({ ...cluster.cib, quorate: true, nodes }) as Cib)
+  const transition = schedule(rec({ ...cluster.cib, quorate: true, nodes, settings }) as Cib)
   return { kind: 'Planned', transition, host: 0, cluster, deferred: setOf([]) }
 }
 
@@ -58,6 +58,16 @@ test('a transition is logged once, with the failure on another node and the reas
 test('a resource that is active twice is logged as the reason for its restart', () => {
   const lines = linesOf(decisionLog, plannedAfter([started], [started]))
   expect(lines).toContainEqual(expect.stringMatching(/^decided to \w+ web .*: it is active on alpha and beta$/))
+})
+
+test('the end of a fail count and a change of maintenance-mode are logged once, though they cause no action', () => {
+  const cleaned = linesOf(decisionLog, planned(started, failed), planned(started), planned(started))
+  expect(cleaned.filter(isRead).slice(3)).toEqual(['the fail count of web on beta was cleared'])
+  const setting = '<nvpair id="m" name="maintenance-mode" value="true"/>'
+  const config = `<crm_config><cluster_property_set id="o">${setting}</cluster_property_set></crm_config>`
+  const unmanaged = plannedAfter([], [started], clusterIn(cib(device).replace('<crm_config/>', config)).cib)
+  const lines = linesOf(decisionLog, planned(started), unmanaged, unmanaged, planned(started))
+  expect(lines.filter(isRead)).toEqual(['maintenance-mode is now on', 'maintenance-mode is now off'])
 })
 
 test('a failed stop is logged as the reason for the fencing', () => {

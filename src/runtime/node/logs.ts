@@ -2,13 +2,18 @@ import type { Planned } from '../../../gen/cluster/messages.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Log } from '../daemon/daemon.ts'
 import type { Listener } from '../groups/listeners.ts'
+import { type Conditions, conditionLines, conditionsOf } from '../resources/condition-lines.ts'
 import { decisionLines } from '../resources/decision-lines.ts'
 
 /** Logs the actions of each transition and their reasons. Every node computes the transitions, so every log has them. */
 export function decisionLog(log: Log): Listener {
   let before: ReadonlySet<string> = new Set()
+  let conditions: Conditions | undefined
   function planned(signal: Planned): void {
     try {
+      const now = conditionsOf(signal.transition.work)
+      for (const line of conditionLines(conditions ?? now, now)) log('decision', line)
+      conditions = now
       const lines = decisionLines(signal)
       // The rest of an interrupted transition is planned again, and is not logged twice.
       for (const line of lines)

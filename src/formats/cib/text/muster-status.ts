@@ -72,7 +72,7 @@ function instanceLines(text: string): readonly string[] | undefined {
   const actions = [...marks.matchAll(/\b(start|stop|promote|demote) on ([\w.-]+)/g)]
   const busy = new Map(actions.map(([, action = '', node]) => [node, `${pendingRoles[action]} ${node}`]))
   const settled = state.split(', ').flatMap(part => {
-    const [role = '', ...all] = part.replace(/ (?:\[|\]|\(UNCLEAN\))/g, '').split(' ')
+    const [role = '', ...all] = part.replace(/ (?:\[|\]|\((?:UNCLEAN|OFFLINE)\))/g, '').split(' ')
     const nodes = all.filter(node => !busy.has(node))
     if (nodes.length === 0) return busy.size > 0 ? [] : role
     return `${role} ${nodes.length > 1 ? `[ ${nodes.join(' ')} ]` : nodes.join()}`

@@ -30,6 +30,9 @@ export const muster: Wordings = {
     line('running', /the monitor of <resource> succeeds again/),
     line('running', /<resource> runs here(?:, promoted)?/, { name: 'probe' }),
     line('cleared', /<resource> does not run here/, { name: 'probe' }),
+    line('cleared', /the fail count of <resource> on <node> was cleared/),
+    line('attribute', /(?<name>maintenance) of <node> is now (?<value>on|off)/),
+    line('attribute', /(?<name>maintenance-mode|stop-all-resources) is now (?<value>on|off)/, { node: 'the cluster' }),
     line('banned', /<resource> has reached its migration threshold(?: of (?<count>\d+))? on <node>/),
     line('fence-wanted', /decided to fence <node>(?:: (?<reason>.*))?/),
     ...['Move', 'Migrate', 'Recover'].map(action =>

@@ -329,7 +329,7 @@ export const pacemaker: Wordings = {
       value: 'the section `quorum` of corosync.conf, with `muster check`',
     }),
     // Warnings and errors that come with every start, or that only repeat another line.
-    line(undefined, /Connection to \S+ IPC failed/),
+    line(undefined, /Connection to \S+ IPC failed|Could not get executable for PID \d+: No such file/),
     line(undefined, /Continuing but NOT using CIB from .*: No such file or directory/),
     line(undefined, /Calculated [Tt]ransition|Transition \d+ \(Complete|Could not sync CIB from .*Update was older/),
     line(
