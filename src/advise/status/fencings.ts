@@ -28,7 +28,7 @@ export function fencingTrouble(
     ? `Unfencing of ${target}`
     : `Fencing${action === 'fencing' ? '' : ` (${action})`} of ${target}`
   const history = `stonith_admin --history ${shellWord(target)} --verbose`
-  const pending = `${what} is pending: ${isUnfencing ? 'what needs it' : 'recovery'} waits for it.`
+  const pending = `${what} is pending: ${isUnfencing ? 'what needs it' : 'if that node has failed, recovery'} waits for it.`
   if (result === 'pending') return trouble('error', at, pending, history)
   const failed = `${what} failed${reason ? `: "${reason}"` : ''}.`
   const next = `${history}; stonith_admin --list ${shellWord(target)} names the devices that can fence it`

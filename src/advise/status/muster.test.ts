@@ -33,6 +33,8 @@ test.each([
   [{ quorate: false, b: { is: 'offline' } }, /^error: The partition of a has no quorum.*muster quorum/],
   [{ b: { is: 'unclean' }, db: { on: ['b'] } }, /^error: b is unclean/],
   [{ b: { is: 'offline' }, db: { on: ['b'] } }, /b is offline, but is still shown with db/],
+  [{ b: { health: 'red' } }, /^(?:error|open): .*\bb\b.* red/i],
+  [{ db: { on: ['a', 'b'], blocked: true } }, /multiple-active=block/],
   [{ b: { is: 'standby' } }, /^note: b is in standby/],
   [{ db: { on: [], doing: ['start on b'] } }, /^open: db is still starting on b.*$/],
   [{ db: { on: [], disabled: true } }, /^note: Disabled/],

@@ -291,7 +291,8 @@ function uncleanTrouble(name: string, at: Line, isOnline: boolean, wasTried: boo
     bySsh && !isOnline
       ? 'because ssh cannot fence a node that does not answer'
       : 'because no device lists it under that name, or the device is out of reach'
-  const isOnlyPending = wasTried && !view.lines.some(({ text }) => text.includes(` of ${name} failed`))
+  const entries = view.lines.flatMap(({ text }) => (text.includes(` of ${name} `) && readFencingEntry(text)) || [])
+  const isOnlyPending = wasTried && !entries.some(({ result }) => result === 'failed')
   const obstacle = hasNoDevice
     ? 'No fence device is listed.'
     : isOnlyPending

@@ -54,6 +54,7 @@ export function ailingTroubles(view: View): readonly Trouble[] {
   const blocked = view.instances.filter(isBlocked)
   const confirm = 'make sure by hand that it is stopped there, then crm_resource --cleanup'
   const cause = 'Usually its stop has failed and its node is not fenced, so that it may still be active there.'
+  const twice = 'It was found active on several nodes, which multiple-active=block leaves to an administrator.'
   const summary = view.lines.find(({ text }) => /\b[1-9]\d* BLOCKED from further action/.test(text))
   return [
     ...blocked
@@ -62,7 +63,7 @@ export function ailingTroubles(view: View): readonly Trouble[] {
         trouble(
           'error',
           one.at,
-          `${one.resource} is blocked${where(one)}: the cluster will not recover it. ${cause}`,
+          `${one.resource} is blocked${where(one)}: the cluster will not recover it. ${one.nodes.length > 1 && !one.words.includes('FAILED') ? twice : cause}`,
           confirm,
         ),
       ),

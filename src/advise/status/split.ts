@@ -32,7 +32,7 @@ function splitOf(one: View, other: View, views: readonly View[]): Trouble | unde
     ` Only that of ${quorate[0]} has quorum.`,
   ]
   const survivor = (one.coordinator && other.coordinator && quorum[quorate.length]) || ''
-  const meaning = `${leaderOf(one)} and ${leaderOf(other)} each lead a partition that does not see the other.${survivor} If both outputs are of the same time, the cluster is split: corosync does not get through between them.${both}`
+  const meaning = `${leaderOf(one)} and ${leaderOf(other)} each lead a partition that does not see the other${both && `, and both show ${some(twice)} as started`}.${survivor} If both outputs are of the same time, the cluster is split: corosync does not get through between them.${both}`
   const next = both ? `before they meet again, stop those on one side; ${linkChecks}` : linkChecks
   const gap = Math.abs((one.updated ?? Number.NaN) - (other.updated ?? Number.NaN))
   const split = trouble(gap > longestGap ? 'open' : 'error', at, meaning, next)

@@ -55,6 +55,9 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
       const { told, at, order } = one
       return [{ kind: 'node-shutdown', node: one.why.replace(/ .*/, ''), program, host, told, at, order }, one]
     }
+    // The same holds for a resource that is active on several nodes.
+    if (kind === 'planned' && one.why?.startsWith('it is active on '))
+      return [{ ...one, kind: 'active-twice', count: `${one.why.split(' and ').length}` }, one]
     // Under the shutdown policy `migrate`, Proxmox VE itself puts a node into maintenance.
     if (kind === 'attribute' && program === 'pve-ha-crm' && one.value === 'true')
       return near('node-shutdown', one, -minute, 0).some(stop => stop.node === node) ? [] : one

@@ -82,8 +82,9 @@ function statusFacts(texts: readonly StatusText[], placements: Placements): Fact
     const { at, resource, nodes, agent } = one
     const type = agent ? [fact(at, { kind: 'agent-type', resource, name: agent })] : []
     if (pendingOf(one) && !isAiling(one)) return type
-    // In maintenance nothing is monitored, so a status only repeats the last result.
-    if (!isAiling(one) && !isStopped(one) && (isUnmonitored || one.words.includes('maintenance'))) return type
+    // In maintenance nothing is monitored, so a status only repeats the last result. An ignored failure may last too.
+    if (!isAiling(one) && !isStopped(one) && (isUnmonitored || /maintenance|failure ignored/.test(one.words)))
+      return type
     if (!isAiling(one) && !isStopped(one))
       return [...type, ...nodes.map(node => fact(at, { kind: 'running', resource, node }))]
     // An instance that is disabled, or that a clone has for a node in standby, is not meant to run.

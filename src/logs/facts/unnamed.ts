@@ -1,4 +1,5 @@
 import { logTime } from '../../formats/log-times.ts'
+import { historyLine } from '../../formats/muster-outputs.ts'
 import type { ProgramLine } from '../../formats/program-line.ts'
 import { unnamedProgram } from './fact.ts'
 import { factIn } from './match.ts'
@@ -19,7 +20,7 @@ const specific = /^(?:operation-|planned|fence|no-device|banned|watchdog-|lock)/
 /** Reads a line that `programLine` does not. Returns `undefined` if it does not begin with a time. */
 export function unnamedLine(text: string): ProgramLine | undefined {
   const [time] = timed.exec(text) ?? []
-  if (time === undefined) return undefined
+  if (time === undefined || historyLine.test(text)) return undefined
   const rest = text.slice(time.length, time.length + 1_000).trim()
   const program = programs.find(one => specific.test(factIn({ program: one, said: rest })?.kind ?? ''))
   if (program) return { program, said: rest }

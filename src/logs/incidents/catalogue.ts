@@ -148,7 +148,8 @@ export const advice: ByAspect<Text> = {
   daemon: ({ kind, name = 'Pacemaker', node, value = `its own messages before that, in the journal of ${node}` }) =>
     kind === 'cannot-start' ? `See ${value}.` : journal(node, `${name} ended`),
   unfit: ({ name, node }) => `Check on ${node} what the agent of ${name} tests.`,
-  'active-twice': ({ resource }) => `Check that no node starts ${resource} at boot, and read its probes in the logs.`,
+  'active-twice': ({ resource }) =>
+    `If it has shared data, check that for damage. Check that no node starts ${resource} at boot, and read its probes in the logs.`,
   ticket: "Read boothd's log of that time on the other sites and arbitrators.",
   remote: ({ node }) => `Read the log of pacemaker_remote on ${node}.`,
   'fence-device': ({ action }) =>

@@ -275,3 +275,41 @@ test('a link that goes down after a node has left without a symptom does not pro
   const log = '00:00 muster node 1: beta (node 2) has left\n00:03 muster node 1: link 0 to node 2 is down'
   expect(await report(log)).toMatch(/^Why: .*it was stopped, or the network/m)
 })
+
+test.each([
+  [
+    '00:00 muster node 1: decided to move db from alpha to beta: it is active on alpha and beta',
+    /^What: +Jan 02 10:00:00 +db may be active on 2 nodes.*^Do: [^\n]*damage/ms,
+  ],
+  [
+    '00:00 pengine error: ocf resource db might be active on 2 nodes (waiting for an administrator)',
+    /^What: .*leaves that to an administrator/,
+  ],
+  [
+    '00:00 muster node 1: beta (node 2) has left\n00:01 muster node 1: start of db done',
+    /^Over: .*unless beta is down or has stopped its resources, they run twice/m,
+  ],
+])('a resource that may run twice is not passed over: %s', async (log, expected) => {
+  expect(await report(log)).toMatch(expected)
+})
+
+test('a status whose failure is ignored does not end that failure', async () => {
+  const log = '00:00 crmd notice: Result of monitor operation for db on alpha: not running'
+  const status = 'Online: [ alpha ]\ndb (ocf:heartbeat:pgsql): Started alpha (failure ignored)'
+  expect(await report(log, status)).toMatch(/^Over: +No recognised line shows db running again/m)
+})
+
+test("a row of Muster's fencing history is no error of a log", async () => {
+  const row = '2026-01-02T10:00:00.000Z  reboot of beta FAILED on every member, ordered by the scheduler'
+  expect((await diagnosed([row])).answers).toEqual([])
+})
+
+test('a fencing that has failed is not in progress', async () => {
+  const status = `Node beta: UNCLEAN (offline)\nOnline: [ alpha ]\npdu (stonith:fence_apc): Started alpha
+Failed Fencing Actions:\n* reboot of beta for pacemaker-controld.64@alpha last failed at 2026-01-02 10:00:00Z`
+  expect(await report('', status)).toMatch(/Its fencing was tried, and has not succeeded/)
+})
+
+test('no decision of Muster is taken for an unknown error', async () => {
+  expect(await report('00:00 muster node 1: decided to re-promote db:0 on alpha: it has failed')).toBe('')
+})

@@ -17,7 +17,7 @@ export interface Incident {
 }
 
 /** The periods of these aspects are incidents of their own, even if they share a cause with a graver one. */
-const independent: readonly Aspect[] = ['fencing', 'operation', 'split-brain']
+const independent: readonly Aspect[] = ['fencing', 'operation', 'split-brain', 'active-twice']
 /** Only this many of the latest periods of each aspect are explained. */
 const mostOfAspect = 200
 const longestPath = 6

@@ -43,11 +43,14 @@ export const membershipAccount: Narrator = (period, state) => {
   const own = (fate === 'silent' ? together.slice(0, 3) : [period]).flatMap(one => fates.get(one)?.reasons ?? [])
   const isPlanned = found.cause?.aspect === 'shutdown' || seen.severity === 'change'
   const text = isPlanned ? `${nodeList(lost)} left the cluster` : `${host} lost contact with ${nodeList(lost)}`
+  const mayRunTwice = !isPlanned && !period.end && recovery.evidence.some(one => one?.kind === 'operation-done')
+  const unfenced = `No recognised line shows a fencing: unless ${first.node} is down or has stopped its resources, they run twice.`
   return {
     event: claim(text, ...losses),
     onset: symptoms.first ?? first,
     meaning: [quorumAfter(first, state), fate === 'unknown' && !symptoms.first && mayBeOrderly(first, state)],
     ...recovery,
+    outcome: [...recovery.outcome, mayRunTwice && unless(['fenced', {}, first.at - minute], unfenced, first)],
     ...seen,
     ...found,
     reasons: [...(seen.reasons ?? []), ...own],

@@ -1,6 +1,6 @@
 import { servantCauses } from '../../formats/meanings/reasons.ts'
 import { nodeList } from '../facts/describe.ts'
-import { type FactKind, isDuringStart, second } from '../facts/fact.ts'
+import { type FactKind, isDuringStart, isOfFenceDevice, second } from '../facts/fact.ts'
 import { distinctBy } from '../grouped.ts'
 import type { Aspect } from '../state/aspects.ts'
 import type { Narrator } from './account.ts'
@@ -50,6 +50,10 @@ export const narrators: Partial<Record<Aspect, Narrator>> = {
     const outcome = [claim('Yes, unless lines are missing: a later decision did not log that error.', later)]
     return end || later ? { severity: 'possible', ...(later && { outcome }) } : {}
   },
+  'active-twice': ({ main }) => ({
+    ...(isOfFenceDevice(main) && { severity: 'note' }),
+    ...(main.reason && { meaning: ['With multiple-active=block, the cluster leaves that to an administrator.'] }),
+  }),
   // The kernel logs links as down while it sets them up.
   card: ({ node, first }, state) =>
     state.all(['boot', 'started'], { node }).some(start => isDuringStart(first, start)) ? { severity: 'note' } : {},

@@ -37,7 +37,8 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
       one => one.kind !== 'unplaceable' || !state.first('operation-begun', { resource: one.resource }, one.at + second),
     )
     .find(({ action, order }) => !action || (action === 'start' && order > since.order))
-  const pending = awaited.filter(({ resource }) => ![...shown, stopped].some(one => one?.resource === resource))
+  const latest = awaited.filter(plan => plan === awaited.findLast(one => one.resource === plan.resource))
+  const pending = latest.filter(({ resource }) => ![...shown, stopped].some(one => one?.resource === resource))
   const end = awaited.length > 0 || stopped ? undefined : (starts.at(-1) ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
   const chosen = `The cluster chose ${namesIn(pending, 'to')} for ${namesIn(pending, 'resource', mostNamed)}`

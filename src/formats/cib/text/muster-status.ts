@@ -34,6 +34,8 @@ const notes: readonly (readonly [RegExp, string])[] = [
 ]
 /** The nodes follow the heading within this many statements. */
 const mostBeforeNodes = 4
+const mostNodeLists = 16
+const healthList = /^(?:\* )?Health is (RED|YELLOW): \[( .{1,2000} )\]$/
 const longestLine = 2_000
 
 /** Each translated statement keeps its position. The statements of other outputs are returned unchanged. */
@@ -43,13 +45,29 @@ export function withMusterTranslated(statements: readonly Statement[]): readonly
     const [, quorum] = musterHeading.exec(at.text) ?? []
     if (quorum || at.prompted || at.text.includes('Current DC:')) isOfMuster = quorum !== undefined
     if (!isOfMuster || at.text.length > longestLine) return at
-    if (!quorum) return translated(at.text.replace(/\s+/g, ' ')).map(text => ({ ...at, text }))
+    if (healthList.test(at.text)) return []
+    if (!quorum)
+      return translated(at.text.replace(/\s+/g, ' ')).map(text => ({
+        ...at,
+        text: withHealth(text, statements.slice(i, i + mostNodeLists)),
+      }))
     // Muster has no DC, so the first member stands for its partition.
     const [members = 'NONE'] = statements
       .slice(i, i + mostBeforeNodes)
       .flatMap(one => nodeList.exec(one.text)?.[3] ?? [])
     return { ...at, text: `Current DC: ${members.split(' ')[0]} - ${quorum}` }
   })
+}
+
+/** Muster lists the unhealthy nodes behind the others, whereas crm_mon marks the line of each. */
+function withHealth(text: string, following: readonly Statement[]): string {
+  const [, node] = /^\* (?:Remote)?Node (\S+): /.exec(text) ?? []
+  for (const one of node ? following : []) {
+    if (musterHeading.test(one.text)) break
+    const [, colour, names] = healthList.exec(one.text) ?? []
+    if (names?.includes(` ${node} `)) return `${text} (health is ${colour})`
+  }
+  return text
 }
 
 function translated(text: string): readonly string[] {

@@ -50,6 +50,8 @@ export const muster: Wordings = {
         action,
       }),
     ),
+    // The reason of any other decision may mention a failure, but is no error.
+    line(undefined, /decided to .*/),
     line('configured', /CIB changed: .*/),
     line('node-shutdown', /shutting down after the resources have stopped.*/),
     line('node-shutdown', /<node> has asked to shut down/),

@@ -156,7 +156,7 @@ export const pacemaker: Wordings = {
     line('banned', /<resource> cannot run on <node> due to reaching migration threshold/),
     line(
       'active-twice',
-      /(?:\S+ )?[Rr]esource (?:\w+::\w+:)?<resource> (?:\(\S+\) )?(?:is|might be|appears to be) active on (?<count>\d+) nodes/,
+      /(?:\S+ )?[Rr]esource (?:\w+::\w+:)?<resource> (?:\(\S+\) )?(?:is|might be|appears to be) active on (?<count>\d+) nodes(?: \((?<reason>waiting for an administrator))?/,
     ),
     // A side without quorum logs this for what runs on the other side, which may stop it.
     line(undefined, /(?:Actions: |\* )?Stop .* due to no quorum \(blocked\)$/),
