@@ -12,12 +12,15 @@ const titles: Readonly<Record<NodeStatus['is'], string>> = {
   unclean: 'UNCLEAN (to be fenced)',
 }
 
+const onFail = 'Standby after a failure'
+const titleOf = ({ is, standbyOnFail }: NodeStatus): string => (is === 'online' && standbyOnFail ? onFail : titles[is])
+
 /** The cluster status in the style of crm_mon. */
 export function resourcesText(status: ResourcesStatus): string {
   const { nodes, resources, tickets, notes } = status
   const listed = [undefined, true].flatMap(satellite =>
-    Object.entries(titles).flatMap(([is, title]) => {
-      const names = nodes.filter(node => node.is === is && node.satellite === satellite).map(node => node.name)
+    [...Object.values(titles), onFail].flatMap(title => {
+      const names = nodes.filter(node => titleOf(node) === title && node.satellite === satellite).map(node => node.name)
       return names.length === 0 ? [] : [`  * ${satellite ? 'Satellites ' : ''}${title}: [ ${names.join(' ')} ]`]
     }),
   )

@@ -35,6 +35,7 @@ test.each([
   [{ b: { is: 'offline' }, db: { on: ['b'] } }, /b is offline, but is still shown with db/],
   [{ b: { health: 'red' } }, /^(?:error|open): .*\bb\b.* red/i],
   [{ db: { on: ['a', 'b'], blocked: true } }, /multiple-active=block/],
+  [{ b: { standbyOnFail: true } }, /^(?:error|open): b is in standby because an action failed/],
   [{ b: { is: 'standby' } }, /^note: b is in standby/],
   [{ db: { on: [], doing: ['start on b'] } }, /^open: db is still starting on b.*$/],
   [{ db: { on: [], disabled: true } }, /^note: Disabled/],

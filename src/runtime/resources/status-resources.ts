@@ -5,6 +5,7 @@ import { unpackConfiguration } from '../../../gen/policy/scheduler.ts'
 import { infinity } from '../../../gen/policy/scores.ts'
 import { type Host, type Resource, stopped } from '../../../gen/policy/state.ts'
 import { unpackHistory } from '../../../gen/policy/unpack/history.ts'
+import { emptyContext, merged, textValue } from '../../../gen/policy/values.ts'
 import { manualConstraints, manualEffect } from '../../policy/edits/placement.ts'
 import { grouped, lineage, resourceAt } from '../../policy/lookup.ts'
 import { statuses } from './agents/operation.ts'
@@ -25,7 +26,7 @@ export interface ResourceStatus {
   readonly promoted?: readonly string[]
   /** The nodes in `on` on which it has failed and is not recovered yet. */
   readonly failedOn?: readonly string[]
-  /** A failure has blocked it: the cluster does nothing about it until a cleanup. */
+  /** A failure or `multiple-active=block` has blocked it: the cluster does nothing about it until a cleanup. */
   readonly blocked?: true
   /** `target-role` is Stopped. */
   readonly disabled?: true
@@ -72,7 +73,7 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
   )
   const counted = new Set(nodes.flatMap(node => node.failures.items.map(one => one.name)))
   const inMaintenance = hosts.filter(one => one.maintenance).map(one => one.name)
-  const traits = traitsIn(cib)
+  const { traits } = configuredIn(cib)
   let blockedNames: ReadonlySet<string> | undefined
   const blocked = (): ReadonlySet<string> => (blockedNames ??= blockedIn(cib))
   const root = configurationOf(cluster)?.document.root
@@ -85,6 +86,7 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
     const active = mine.filter(one => runs(one.history.outcomes))
     const on = active.map(one => one.node)
     const known = traits.get(name) ?? { removed: true }
+    const mayBeBlocked = active.some(one => isFailed(one.history)) || (on.length > 1 && !known.clone)
     const hasFailed = counted.has(name) || mine.some(one => one.history.outcomes.items.some(each => each.latest))
     return {
       name,
@@ -92,7 +94,7 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
       ...known,
       ...(on.some(node => inMaintenance.includes(node)) && { unmanaged: true, maintenance: true }),
       on,
-      ...(active.some(one => isFailed(one.history)) && blocked().has(name) && { blocked: true }),
+      ...(mayBeBlocked && blocked().has(name) && { blocked: true }),
       ...unlessEmpty(
         'promoted',
         mine.filter(one => isPromoted(one.history)).map(one => one.node),
@@ -118,6 +120,14 @@ export function resourceStatuses(cluster: Cluster, hosts: readonly Host[]): Reso
   })
 }
 
+/** Returns the nodes that a failure has put in standby. The history is unpacked only if an operation can cause that. */
+export function inStandbyOnFail(cib: Cib): ReadonlySet<string> {
+  const isDefault = textValue(merged(cib.operationDefaults, emptyContext), 'on-fail', '') === 'standby'
+  const mayBe = cib.nodes.items.some(one => one.failures.size > 0) && (isDefault || configuredIn(cib).hasStandbyOnFail)
+  const hosts = mayBe ? unpackHistory(unpackConfiguration(cib)).hosts.items : []
+  return new Set(hosts.flatMap(one => (one.failStandby ? one.name : [])))
+}
+
 function blockedIn(cib: Cib): ReadonlySet<string> {
   const { resources } = unpackHistory(unpackConfiguration(cib))
   return new Set(resources.items.flatMap(one => (one.blocked ? one.name : [])))
@@ -134,12 +144,18 @@ type Traits = Partial<
   >
 >
 
-const knownTraits = new WeakMap<object, { readonly cib: Cib; readonly traits: ReadonlyMap<string, Traits> }>()
+interface Configured {
+  readonly cib: Cib
+  readonly traits: ReadonlyMap<string, Traits>
+  readonly hasStandbyOnFail: boolean
+}
+
+const knownTraits = new WeakMap<object, Configured>()
 
 /** The traits of each primitive, with inherited meta-attributes. They are cached, since the status changes far more often. */
-function traitsIn(cib: Cib): ReadonlyMap<string, Traits> {
+function configuredIn(cib: Cib): Configured {
   const known = knownTraits.get(cib.resources)
-  if (known?.cib.settings === cib.settings && known.cib.resourceDefaults === cib.resourceDefaults) return known.traits
+  if (known?.cib.settings === cib.settings && known.cib.resourceDefaults === cib.resourceDefaults) return known
   const work = unpackConfiguration(cib)
   const traits = new Map<string, Traits>(
     cib.resources.items.filter(one => one.sort === 'Primitive').map(one => [one.name, {}]),
@@ -153,8 +169,11 @@ function traitsIn(cib: Cib): ReadonlyMap<string, Traits> {
           lineage(work, id).map(at => resourceAt(work, at)),
         ),
       )
-  knownTraits.set(cib.resources, { cib, traits })
-  return traits
+  const operations = work.resources.items.flatMap(one => one.operations.items)
+  const hasStandbyOnFail = operations.some(({ values }) => textValue(values, 'on-fail', '') === 'standby')
+  const configured = { cib, traits, hasStandbyOnFail }
+  knownTraits.set(cib.resources, configured)
+  return configured
 }
 
 function traitsOf({ target, managed, maintenance, threshold }: Resource, parents: readonly Resource[]): Traits {

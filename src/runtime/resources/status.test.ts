@@ -8,7 +8,7 @@ import type { Node, NodeState } from '../../core/stack.ts'
 import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import { resourcesText } from '../../report/resources-text.ts'
 import { resourcesStatus } from './status.ts'
-import { cib, clusterIn, job, trial } from './testing/cib.ts'
+import { cib, clusterIn, job, meta, trial } from './testing/cib.ts'
 
 const machines = ['Other', 'Controller', 'FenceScheduler'].map(name => ({ name, receives: [], hears: [], timers: [] }))
 const node = { self: 1, stack: { name: 'S', machines } } as unknown as Node
@@ -43,6 +43,16 @@ const of = (name: string, ...nodes: readonly NodeEntry[]) => statusOf(nodes).res
 
 test('a node without a controller has no resource status', () => {
   expect(resourcesStatus({ ...node, stack: { name: 'S', machines: [] } }, [] as unknown as NodeState)).toBeUndefined()
+})
+
+test('the status shows a standby by on-fail, and a block by multiple-active', () => {
+  const monitor = '<operations><op id="m" name="monitor" interval="1s" on-fail="standby"/></operations>'
+  const { resources } = clusterIn(cib(trial('web', monitor + meta({ 'multiple-active': 'block' })))).cib
+  const runs = ending(emptyHistory, job('web', 'start'))
+  const failed = ending(runs, job('web', 'monitor', { interval: 1_000 }), 7)
+  const text = (a: Own, b: Own) => resourcesText(statusOf([asOnline(alpha, a), asOnline(beta, b)], { resources }))
+  expect(text(emptyHistory, failed)).toContain('Online: [ alpha ]\n  * Standby after a failure: [ beta ]')
+  expect(text(runs, runs)).toMatch(/Online: \[ alpha beta \].*Started \[ alpha beta \] \(blocked\)/s)
 })
 
 describe('a resource', () => {

@@ -31,7 +31,7 @@ import { abridgedList } from './remote/dispatch.ts'
 import { awaitedSatellites, satelliteNotes } from './remote/nodes.ts'
 import { conflictText } from './revisions.ts'
 import { lockNotes } from './shutdown-locks.ts'
-import { type ResourceStatus, resourceStatuses } from './status-resources.ts'
+import { inStandbyOnFail, type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { fullDiskNotes } from './storage.ts'
 import { storageNotes } from './storage-notes.ts'
 import { unsupportedNotes } from './unsupported.ts'
@@ -68,6 +68,8 @@ export interface NodeStatus {
   /** `pending`: it is on the ring or is a satellite, and has not reported its resources yet. */
   readonly is: 'online' | 'standby' | 'maintenance' | 'leaving' | 'offline' | 'unclean' | 'pending'
   readonly satellite?: true
+  /** A failure with `on-fail=standby` keeps resources off the node until its cleanup. */
+  readonly standbyOnFail?: true
   /** Absent if the node is healthy, or if `node-health-strategy` is `none`. */
   readonly health?: 'red' | 'yellow'
   /** The permanent and transient attributes, as the scheduler sees them. Secrets are masked. */
@@ -101,6 +103,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     const health = healthOf(scheduled, at)
     return health ? { health } : {}
   }
+  const failStandby = inStandbyOnFail(cib)
   const revision = replicator?.loaded.at(0)?.lineage.at(0)
   return {
     quorate: decided?.quorate ?? (phase === 'Waiting' ? quorate : cib.quorate),
@@ -122,6 +125,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
             : stateOf(host),
       ...(remote.has(host.name) && { satellite: true }),
       ...healthAt(at),
+      ...(failStandby.has(host.name) && { standbyOnFail: true }),
       attributes: attributes(host.name),
     })),
     resources: resourceStatuses(replica.cluster, hosts),

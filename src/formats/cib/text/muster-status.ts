@@ -9,6 +9,7 @@ const nodeStates: Readonly<Record<string, string>> = {
   Online: 'online',
   Leaving: 'online',
   Standby: 'standby',
+  'Standby after a failure': 'standby (on-fail)',
   Maintenance: 'maintenance',
   Pending: 'pending',
   OFFLINE: 'OFFLINE',
