@@ -313,3 +313,14 @@ Failed Fencing Actions:\n* reboot of beta for pacemaker-controld.64@alpha last f
 test('no decision of Muster is taken for an unknown error', async () => {
   expect(await report('00:00 muster node 1: decided to re-promote db:0 on alpha: it has failed')).toBe('')
 })
+
+test('lines without a time are not said to be of the same time', async () => {
+  const log = `alpha lrmd[7]: warning: an odd remark
+alpha pengine[8]: warning: Processing failed op start for db on beta: unknown error (1)`
+  expect(await report(log)).toMatch(/Perhaps unrelated, the logs also have "an odd remark"/)
+})
+
+test('a node that is unclean until it joins, and was never lost, is no definite fault', async () => {
+  const log = '00:00 pengine warning: Node beta is unclean!\n00:27 crmd notice: Node beta state is now member'
+  expect(await report(log)).toMatch(/^What: +No definite fault/)
+})

@@ -163,7 +163,9 @@ function complaintsDuring({ first, last }: Period, state: State): Period[] {
 }
 
 /** Explains a node that needs fencing, where the cluster does not try it. */
-export const uncleanAccount: Narrator = ({ node, first }, state) => ({
+export const uncleanAccount: Narrator = ({ node, first, end }, state) => ({
+  // When a cluster starts, a node is unclean until it has been seen.
+  ...(end && end.kind !== 'fenced' && !first.reason && !lossesOf(node, first, state)[0] && { severity: 'possible' }),
   cause: state.causeAmong(['quorum', 'no-fencing'], first.host, first.at) ?? lossesOf(node, first, state).at(-1),
   meaning: [say`${state.all('setting').find(({ name, value }) => name?.endsWith('-enabled') && value === 'false')}.`],
 })

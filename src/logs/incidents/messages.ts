@@ -58,7 +58,10 @@ export function messagesBefore(head: Account, state: State): Claim {
   const isOfLastRun = (one: Fact) =>
     state.first('started', { host: one.host }, lastTime(one) + second, onset.at - 5 * second)
   const near = recent.filter(one => lastTime(one) >= onset.at - minute && !isEffect(one) && !isOfLastRun(one))
-  return quoted('At about that time, the logs have', near.filter(concerns))
+  return quoted(
+    onset.told.time ? 'At about that time, the logs have' : 'Perhaps unrelated, the logs also have',
+    near.filter(concerns),
+  )
 }
 
 /** Quotes the last error or warning that names the subject after an incident. After its end, only a known fault is quoted. */
