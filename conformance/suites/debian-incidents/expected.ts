@@ -191,7 +191,7 @@ export const expected: Readonly<Record<string, Expected>> = {
   },
   'split-without-fencing': {
     fault: 'The network between two nodes fails for 20 s, and fencing is disabled.',
-    has: /active on 2 nodes.*Why: .*were partitioned.*Over: Yes/,
+    has: /still running on prn-a.*Why: .*were partitioned.*Over: Yes.*active on 2 nodes/,
   },
   failback: {
     fault: 'A preferred node is rebooted in order, and its group returns.',

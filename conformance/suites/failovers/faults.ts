@@ -72,10 +72,10 @@ export const faults: Readonly<Record<string, (c: Cluster) => Promise<void>>> = {
 /** After these, every tool that makes support archives is run. */
 export const withAllReports: readonly string[] = ['hanging-stop', 'standby']
 
-export function configuration(): Configuration {
+export function configuration(onFail?: string): Configuration {
   const { resources, prefers } = web(3)
   const operations = [
-    { ...monitor, interval: '2s' },
+    { ...monitor, interval: '2s', ...(onFail && { 'on-fail': onFail }) },
     { name: 'stop', timeout: '8s' },
   ]
   return {

@@ -2,6 +2,8 @@
 export interface Expected {
   /** The answer from the logs of all nodes. */
   readonly logs: RegExp
+  /** The answer from the log of each node of Muster alone. */
+  readonly eachOfMuster?: RegExp
   /** The answer from each form of Pacemaker's last status. */
   readonly status: RegExp
   /** Must not match for any choice of logs, not even for that of one node. */
@@ -63,5 +65,34 @@ export const expected: Readonly<Record<string, Expected>> = {
     logs: /^What: [^.]*op1 lost quorum.*op2 was asked to shut down.* Over: No /,
     status: noQuorum,
     never: /lost contact|fenced/,
+  },
+  'split-brain': {
+    logs: /^What: [^.]*were started on op[12].* still running on op3.*partitioned.* Over: No .*enable fencing/,
+    status: offline,
+    never: /Over: Yes|fenced/,
+  },
+  'split-brain-then-healed': {
+    logs: /^What: [^.]*were started on op[12].* still running on op3.* Over: Yes(?!.*on 2 nodes\. (?!That ended))/,
+    status: /^What: Muster recognises nothing wrong/,
+  },
+  'standby-by-failure': {
+    logs: /^What: [^.]*monitor of db on op3 failed.* Over: Yes.*db was started on op[12]/,
+    eachOfMuster: /op3 in standby until a cleanup.* Do: .*muster resource cleanup db/,
+    status: /^What: op3 is in standby because an action failed/,
+  },
+  'blocked-by-failure': {
+    logs: /^What: [^.]*monitor of db on op3 failed.* Over: No /,
+    eachOfMuster: /monitor of db on op3 failed.*blocked.* Do: .*muster resource cleanup db/,
+    status: /^What: [^.]*it is blocked/,
+  },
+  'blocked-on-two-nodes': {
+    logs: /^What: [^.]*db may be active on 2 nodes.*multiple-active=block.* Over: No /,
+    eachOfMuster: /db may be active on 2 nodes/,
+    status: /^What: db is blocked on op\d and op\d/,
+  },
+  'red-health': {
+    logs: /^What: [^.]*#health-disk of op3 was (?:set to )?red.*move vip from op3.* Over: No /,
+    eachOfMuster: /#health-disk of op3 was red/,
+    status: /health of op3 is red/,
   },
 }

@@ -70,6 +70,38 @@ export const plays: Readonly<Record<string, (c: Cluster) => Promise<void>>> = {
     await c.stop(c.host(2))
     await pause()
   },
+  'split-brain': split,
+  'split-brain-then-healed': async c => {
+    await split(c)
+    c.heal()
+    await pause()
+  },
+  'standby-by-failure': crashDatabase,
+  'blocked-by-failure': crashDatabase,
+  'blocked-on-two-nodes': async c => {
+    await tool(c, c.first, 'crm_resource', '-r', 'db', '--meta', '-p', 'multiple-active', '-v', 'block')
+    await c.first.shell('touch /run/witness/db')
+    await tool(c, c.first, 'crm_resource', '--refresh', '-r', 'db')
+  },
+  'red-health': async c => {
+    await tool(c, c.first, 'crm_attribute', '-n', 'node-health-strategy', '-v', 'migrate-on-red')
+    await tool(c, c.first, 'attrd_updater', '-n', '#health-disk', '-U', 'red', '-N', 'op3')
+    await c.served(...c.others)
+  },
+}
+
+/** The plays in which the monitor of the database has an `on-fail`. */
+export const onFail: Readonly<Record<string, string>> = {
+  'standby-by-failure': 'standby',
+  'blocked-by-failure': 'block',
+}
+
+async function split(c: Cluster): Promise<void> {
+  await tool(c, c.first, 'crm_attribute', '-n', 'stonith-enabled', '-v', 'false')
+  await tool(c, c.first, 'crm_attribute', '-n', 'no-quorum-policy', '-v', 'ignore')
+  await c.idle()
+  c.isolate(c.last)
+  await pause()
 }
 
 /** No operator acts at once. */

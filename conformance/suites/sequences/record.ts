@@ -6,7 +6,7 @@ import type { Stack } from '../../lab/hosts/stack.ts'
 import { configuration } from '../failovers/faults.ts'
 import { logging, save, withSyslog } from '../failovers/record.ts'
 import { Cluster } from '../services/cluster.ts'
-import { plays } from './plays.ts'
+import { onFail, plays } from './plays.ts'
 
 /** The forms in which Pacemaker's last status is saved. */
 export const statuses: Readonly<Record<string, readonly string[]>> = {
@@ -21,7 +21,7 @@ export async function record(name: string, stack: Stack, folder: string): Promis
   try {
     lab.write('etc/corosync.conf', corosyncConf(lab.hosts, logging))
     const c = new Cluster(lab, withSyslog(stack))
-    await c.up(configuration())
+    await c.up(configuration(onFail[name]))
     await c.active('db', c.last)
     await plays[name]?.(c)
     // The last results have yet to reach the logs.

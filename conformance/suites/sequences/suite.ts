@@ -60,11 +60,12 @@ async function checkRuns(suite: string, folder: string): Promise<SuiteResult> {
 
 type View = readonly [files: string, diagnosis: Diagnosis, wanted: RegExp]
 
-async function viewsOf(run: string, hasStatus: boolean, { logs, status }: Expected): Promise<View[]> {
+async function viewsOf(run: string, isPacemaker: boolean, { logs, status, eachOfMuster }: Expected): Promise<View[]> {
   const views: View[] = []
   for (const names of [systemLogs, detailLogs]) views.push([names.join(), await diagnosisOf(logsIn(run, names)), logs])
-  for (const log of logsIn(run, systemLogs)) views.push([log.file, await diagnosisOf([log]), /^What: /])
-  for (const file of hasStatus ? Object.keys(statuses) : [])
+  for (const log of logsIn(run, systemLogs))
+    views.push([log.file, await diagnosisOf([log]), (!isPacemaker && eachOfMuster) || /^What: /])
+  for (const file of isPacemaker ? Object.keys(statuses) : [])
     views.push([file, diagnose([], { statuses: [{ file, text: readFileSync(path.join(run, file), 'utf8') }] }), status])
   return views
 }

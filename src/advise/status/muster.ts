@@ -4,6 +4,8 @@ import { type Line, type StatusText, type Trouble, trouble } from './trouble.ts'
 
 const counterparts: readonly (readonly [RegExp, string])[] = [
   [/crm_resource --cleanup -r (\S+)(?: -N \S+)?/g, 'muster resource cleanup $1'],
+  [/crm_resource --cleanup/g, 'muster resource cleanup RESOURCE'],
+  [/cibadmin --query > cib.xml; muster policy cib.xml/g, 'muster policy'],
   [/crm_mon -1\w*/g, 'muster resource status'],
   [/corosync-quorumtool -s/g, 'muster quorum'],
   [/stonith_admin --history \S+(?: --verbose)?/g, 'muster fence history'],

@@ -90,11 +90,19 @@ export function hasAllVotes(lines: readonly Line[]): boolean {
   )
 }
 
+/** Whether the last output lists more voters than it has votes. Until a ring is synchronised, the tools show its old members. */
+export function listsLostMembers(lines: readonly Line[]): boolean {
+  const last = votesIn(lines).at(-1)
+  const voters = last?.lines.filter(({ text }) => /^(?:0x0*)?[1-9a-f][\da-f]* [1-9]\d* \S/.test(text)) ?? []
+  return last !== undefined && voters.length > last.total
+}
+
 /** Returns the members of the last output, if it has quorum and no other output without it may be as new. */
 export function quorateMembers(lines: readonly Line[]): { at: Line; node: string; time: number }[] {
   const all = votesIn(lines)
   const last = all.at(-1)
   if (!last?.quorate || !all.every(one => isSameCluster(one, last) && (one.quorate || one.time < last.time))) return []
+  if (listsLostMembers(lines)) return []
   const isAddress = (name: string) => /^[\d.,]+$|:/.test(name)
   return [...last.members].map(([id, name]) => ({
     at: last.at,

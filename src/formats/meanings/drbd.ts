@@ -200,6 +200,12 @@ export const drbdMeanings: Meanings = {
     ],
     [
       'fault',
+      /error receiving \w+, e: -12 /,
+      'DRBD could not allocate memory for a packet of its peer (ENOMEM), and dropped the connection.',
+      "Check the host's free memory, and the kernel's lines just before for a failed allocation.",
+    ],
+    [
+      'fault',
       /conn\( \w+ -> ProtocolError \)|error receiving P_(?:COMPRESSED_BITMAP|BITMAP|DATA|RS_DATA_REPLY)\b/,
       'DRBD could not receive or process a packet, and dropped the connection. Unless the connection had already failed in the middle of that packet, the cause is usually a failed checksum or a bug in DRBD.',
       "Read DRBD's lines just before on both nodes, and compare their versions.",

@@ -74,7 +74,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   retransmitted: e => `${e.host} logged a retransmit list`,
   'receive-failed': e => `${e.host} gave up on a missing packet (FAILED TO RECEIVE)`,
   'mtu-trouble': e => `knet on ${e.host} ${e.reason}`,
-  'foreign-packets': e => `corosync on ${e.host} received packets ${e.reason}`,
+  'foreign-packets': e => `${daemon(e)} on ${e.host} received packets ${optional('from ', e.value, ' ')}${e.reason}`,
   'cannot-form': e => `corosync on ${e.host} could not form a ring`,
   loopback: e => `corosync on ${e.host} was bound to the loopback address`,
   'config-outdated': e =>
@@ -190,9 +190,13 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   'task-hung': e => `${e.name} on ${e.node} hung in the kernel for more than ${spanOf(e)}`,
   banned: e => `${thresholdOf(e)} on ${e.node}`,
   'active-twice': e => `${e.resource} may be active on ${e.count} nodes`,
+  'started-twice': e =>
+    `${e.name} ${e.name?.includes(' ') ? 'were' : 'was'} ${done[e.action ?? '']} on ${e.to} while, unless lines are missing, still ${e.action === 'start' ? 'running' : 'promoted'} on ${e.node}`,
+  'overlap-ended': e => `at most one side still had ${e.name}`,
   planned: e =>
     `the cluster decided to ${e.action?.toLowerCase()} ${e.resource} ${e.to ? `${e.node === 'its node' ? '' : `from ${e.node} `}to ${e.to}` : `on ${e.node}`}${optional(' due to ', e.reason)}${optional(': ', e.why)}`,
-  attribute: e => `${e.name} of ${e.resource ?? e.node} was ${e.value === 'removed' ? 'removed' : `set to ${e.value}`}`,
+  attribute: e =>
+    `${e.name} of ${e.resource ?? e.node} was ${e.value === 'removed' || e.action === 'found' ? e.value : `set to ${e.value}`}`,
   configured: e =>
     e.reason
       ? "the scheduler's timer ran out, as it does when a rule with a date or a failure-timeout expires"

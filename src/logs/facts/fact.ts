@@ -56,7 +56,7 @@ type ResourceKind =
   | ('operation-failed' | 'operation-timeout' | 'failure-on-record' | 'operation-done' | 'agent-error' | 'agent-output')
   | ('banned' | 'active-twice' | 'planned' | 'attribute' | 'configured' | 'input-saved' | 'failure-noted' | 'barred')
   | ('blocked' | 'unplaceable' | 'given-up' | 'commanded' | 'running' | 'not-running' | 'cleared' | 'failure-ignored')
-  | 'unplaced'
+  | ('unplaced' | 'started-twice' | 'overlap-ended')
   | ('agent-warning' | 'operation-begun' | 'failure-counted')
 type FencingKind =
   | ('fence-wanted' | 'fence-requested' | 'fence-delayed' | 'fence-awaited' | 'fence-written' | 'fence-received')

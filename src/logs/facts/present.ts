@@ -5,7 +5,7 @@ import { staysStopped } from '../../advise/status/failures.ts'
 import { messageTroubles } from '../../advise/status/messages.ts'
 import { type Placements, withPlacements } from '../../advise/status/placements.ts'
 import { connectionsIn } from '../../advise/status/qdevice.ts'
-import { quorateMembers } from '../../advise/status/quorum.ts'
+import { listsLostMembers, quorateMembers } from '../../advise/status/quorum.ts'
 import { splitIn } from '../../advise/status/split.ts'
 import { statusLinesOf, troublesIn } from '../../advise/status/status.ts'
 import { isSameCluster, latestView, presentViews } from '../../advise/status/succession.ts'
@@ -63,7 +63,7 @@ function statusFacts(texts: readonly StatusText[], placements: Placements): Fact
   const isPast = ({ topic }: Trouble) => Number(topic === 'past')
   const problems = [...shown, ...messages].sort((a, b) => isPast(a) - isPast(b)).map(one => fact(one, reported(one)))
   // The status of one side of a split, or of a side without quorum, says nothing of a node's return.
-  const isWhole = splitIn(views.slice(-64)).every(({ topic }) => topic === 'past')
+  const isWhole = splitIn(views.slice(-64)).every(({ topic }) => topic === 'past') && !listsLostMembers(lines)
   const members = [...((isWhole && view?.nodes) || [])].flatMap(([node, { at, state }]) => {
     if (state.startsWith('online'))
       return view?.coordinator?.quorate === false

@@ -24,6 +24,12 @@ const mostHosts = 1_000
 /** After a reset this many further lines are noted, since they show whether the host kept running. */
 export const linesAfterReset = 20
 
+/** Syslog has whole seconds. Muster's own timestamp in the message puts the lines of several hosts in order within one. */
+function withOwnFraction(at: number, text: string): number {
+  const [, seconds, fraction] = /: [\d-]+T\d\d:\d\d:(\d\d)\.(\d{3})Z /.exec(text.slice(0, 200)) ?? []
+  return at % 60_000 === Number(seconds) * 1_000 ? at + Number(fraction) : at
+}
+
 /** Turns the lines of one file into facts, in bounded memory. */
 export function factReader(file: string): { readonly hear: (line: LoggedLine) => void; readonly all: () => FileFacts } {
   const store = factStore()
@@ -43,7 +49,8 @@ export function factReader(file: string): { readonly hear: (line: LoggedLine) =>
     const time = timeIn(utf8(text.slice(0, 120)).replace(/^.{1,40}BadNews: /, ''))
     const at = time === undefined ? undefined : millisecondsOf(time)
     const told = { file, line, ...(time !== undefined && { time }), ...(at !== undefined && { at }) }
-    return { node: host, ...stated, program, host, told, at: at ?? Number.NaN, order: 0 }
+    const exact = program === 'muster' && at !== undefined ? withOwnFraction(at, text) : at
+    return { node: host, ...stated, program, host, told, at: exact ?? Number.NaN, order: 0 }
   }
 
   function hear({ text, number, found, gap }: LoggedLine): void {

@@ -3,6 +3,7 @@ import { clockFor, offsetsOf } from './clock.ts'
 import { completed } from './complete.ts'
 import { type Fact, type FactKind, isMarker, minute, second } from './fact.ts'
 import { named } from './names.ts'
+import { withDoubleStarts } from './placements.ts'
 import { withoutEndedWaits } from './quorum.ts'
 import { isOldRecord } from './records.ts'
 import { withoutNamesakes } from './writers.ts'
@@ -27,12 +28,11 @@ export function timelineOf(logged: readonly Fact[], present: readonly Fact[]): T
   const shown = stillValid(facts.slice(0, present.length), past)
     .map(doubtedBy(past))
     .flatMap(one => onEachHost(one, past))
-  const all = [...past, ...shown.map(one => ({ ...one, at: end }))]
-  const devices = new Set(all.map(fenceDeviceIn))
-  for (const [order, fact] of all.entries()) {
-    fact.order = order
-    if (fact.resource && devices.has(fact.resource)) fact.isDevice = true
-  }
+  const given = [...past, ...shown.map(one => ({ ...one, at: end }))]
+  const devices = new Set(given.map(fenceDeviceIn))
+  for (const fact of given) if (fact.resource && devices.has(fact.resource)) fact.isDevice = true
+  const all = withDoubleStarts(given)
+  for (const [order, fact] of all.entries()) fact.order = order
   return { facts: all, ids, offsets }
 }
 

@@ -66,10 +66,11 @@ export function textOf(statements: readonly { readonly text: string }[]): string
   return statements.map(({ text }) => text).join(' ')
 }
 
-/** The advice on a message comes first, and then that on the first cause, unless a fencing is still to be done. */
+/** The advice on a message comes first, and then that on the first cause, unless the incident itself is urgent. */
 function adviceOf({ path, severity }: Incident, ofMessage: Claim | undefined): Claim[] {
   const { aspect, end } = path[0].period
-  const advisers = severity !== 'fault' ? [path[0]] : aspect === 'fencing' && !end ? path : path.toReversed()
+  const advisers =
+    severity !== 'fault' ? [path[0]] : /^(?:fencing|overlap)$/.test(aspect) && !end ? path : path.toReversed()
   const addsToMessage = ({ period, event: { from } }: Account) =>
     from[0] !== ofMessage?.from[0] || period.aspect === 'operation' || from[0]?.explanation?.general
   const all = [ofMessage ? [ofMessage] : [], ...advisers.filter(addsToMessage).map(one => one.advice)]
@@ -118,7 +119,7 @@ function missingCause({ period, event: { from } }: Account): Claim {
 
 /** Names the gravest effect of an incident, unless the answer says already how the resources were recovered. */
 function effectOf({ path: [{ period: own, onset, end }], parts }: Incident): Claim | undefined {
-  if (end && /^(?:operation|membership)$/.test(own.aspect)) return undefined
+  if (own.aspect === 'overlap' || (end && /^(?:operation|membership)$/.test(own.aspect))) return undefined
   const isFencing = own.aspect === 'fencing'
   const notable = isFencing ? ['blocked', 'dlm'] : [own.aspect !== 'quorum' && 'quorum', 'plan', 'blocked']
   // What a fenced node had planned came to nothing, and the account of a failure tells of its recovery.

@@ -13,7 +13,7 @@ export type AnswerKind = keyof typeof kinds | 'cluster'
 const kinds = {
   fencing: /^(?:fencing|unfencing)$/,
   reset: /^reset$/,
-  resource: /^(?:operation|record|agent|ban|unfit|active-twice|split-brain|replica|replication)$/,
+  resource: /^(?:operation|record|agent|ban|unfit|overlap|active-twice|split-brain|replica|replication)$/,
   move: /^(?:plan|blocked)$/,
   ticket: /^ticket/,
   'quorum-device': /^(?:qnetd|qnetd-client|device-wait)$/,
@@ -63,6 +63,7 @@ export const causes: ByAspect<readonly Aspect[]> = {
   remote: ['shutdown'],
   'split-brain': ['replication'],
   'active-twice': ['membership'],
+  overlap: ['membership'],
   replica: ['replication'],
   operation: ['replica'],
   storage: ['replica'],
@@ -74,6 +75,7 @@ export const causes: ByAspect<readonly Aspect[]> = {
 /** What follows from such a period. */
 export const meanings: ByAspect<string> = {
   lock: 'Unless it regains the lock within 60 s, the watchdog resets a node with active HA guests.',
+  overlap: 'Without fencing, the cluster does not wait for a lost node to stop its resources.',
   'active-twice': 'By default the cluster stops it everywhere and starts it on one node.',
   unfencing: 'No resource that needs unfencing starts there.',
   'fence-device': 'A device whose agent fails may be unable to fence.',
@@ -150,6 +152,7 @@ export const advice: ByAspect<Text> = {
   unfit: ({ name, node }) => `Check on ${node} what the agent of ${name} tests.`,
   'active-twice': ({ resource }) =>
     `If it has shared data, check that for damage. Check that no node starts ${resource} at boot, and read its probes in the logs.`,
+  overlap: 'Make sure that each resource runs on one side only, check any shared data for damage, and enable fencing.',
   ticket: "Read boothd's log of that time on the other sites and arbitrators.",
   remote: ({ node }) => `Read the log of pacemaker_remote on ${node}.`,
   'fence-device': ({ action }) =>

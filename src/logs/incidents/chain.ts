@@ -45,6 +45,9 @@ export function chainOf({ path, parts, severity }: Incident, context: readonly F
   // A live migration stops nothing.
   const isMigration = /^migrate$/i.test(event.from[0]?.action ?? '')
   if (end?.kind !== 'operation-done' || end.at < first.at - second || isMigration) return shown
+  // A restart in place is logged only on its node, so a start elsewhere may not be the first.
+  const plan = effects.findLast(({ kind, resource }) => kind === 'planned' && resource === end.resource)
+  if (plan?.action === 'Recover' && end.node !== (plan.to ?? plan.node) && first.host !== first.node) return shown
   const span = duration(Math.max(1, Math.round((end.at - first.at) / second)) * second)
   const text = `about ${span} from the event${timed('at', first)} until ${end.resource} ran again${severity === 'fault' ? '; the fault may be older' : ''}`
   return [...shown, { role: 'outage', text, told: [first.told, end.told], inferred: true }]

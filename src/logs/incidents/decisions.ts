@@ -96,7 +96,8 @@ function causeOfDecision(decision: Fact, state: State, obstacles: readonly Aspec
   const isUnnamed = (name: string) => /^(?:a node|its node|the cluster)$/.test(name)
   const isOwn = ({ first }: Period) =>
     first.resource ? first.resource === resource : first.node === node || isUnnamed(first.node) || node === 'its node'
-  if (/ is in standby$/.test(why ?? '')) return undefined
+  if (/ is in standby$|left by a move or ban/.test(why ?? ''))
+    return recent('switched-off', Infinity).find(one => one.node === node && why?.endsWith(`${one.first.name}`))
   return [
     ...state.current(obstacles, at, minute),
     ...recent('switched-off', second).filter(isOwn),

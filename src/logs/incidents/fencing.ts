@@ -80,10 +80,10 @@ function afterSuccess(period: Period, done: Fact, plans: readonly Fact[], state:
   if (!alive) {
     const failure = factOf(period, 'device-failed', 'no-device', 'fence-failed')
     const recovered = { event, ...recoveryOf(done, plans, state, node) }
-    if (!failure || failure.at >= done.at) return recovered
+    if (!failure || failure.order > done.order) return recovered
     const covers = complaintsDuring(period, state)
     const meaning = [
-      say`${duration(done.at - failure.at)} before that, ${failure}.`,
+      say`${done.at > failure.at ? duration(done.at - failure.at) : 'Just'} before that, ${failure}.`,
       say`${covers[0]?.facts.find(({ at }) => at >= period.first.at - second)}.`,
     ]
     return { ...recovered, meaning, covers, advice: [claim(testDevice, failure)] }
@@ -229,7 +229,7 @@ function triggerOf(period: Period, state: State): Draft {
   const where = given ? `the log of ${node} before that time` : commandsFor(first, state).fencingReason
   const advice = /termination was/.test(reason) ? findRequester : meaning.advice
   return {
-    cause: remote,
+    cause: /not have quorum/.test(reason) ? state.causeAmong('quorum', node, first.at) : remote,
     reasons: [[claim(`Because ${meaning.text}.`, given), !remote && !lost?.end && doubt]],
     advice: [open(advice ?? `For what led to it, see ${where}.`, first)],
   }

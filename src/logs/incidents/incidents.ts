@@ -72,7 +72,8 @@ function presentFirst(incidents: Incident[]): Incident[] {
   if (!present) return incidents
   const { first, last } = present.path[0].period
   const yields = ({ path: [{ end, period }] }: Incident) =>
-    period.aspect === 'link' || (end && end.at < Math.max(last.at - day, first.at - aftermath))
+    period.aspect === 'link' ||
+    (end && (period.aspect === 'operation' ? period.last : end).at < Math.max(last.at - day, first.at - aftermath))
   const place = incidents.slice(0, index).findLastIndex(one => !yields(one)) + 1
   return incidents.toSpliced(index, 1).toSpliced(place, 0, present)
 }

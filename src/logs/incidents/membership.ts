@@ -32,7 +32,8 @@ export const membershipAccount: Narrator = (period, state) => {
   const lost = losses.filter(one => !(isDoubled && numbered.includes(one))).map(({ node }) => node)
   const symptoms = symptomsOf(host, losses, state)
   const isSameChange = ({ node, first: loss }: Period) =>
-    lost.includes(loss.node) || (lost.includes(node) && (loss.node === host || fate === 'partitioned'))
+    loss.at <= (period.end?.at ?? Infinity) + skew &&
+    (lost.includes(loss.node) || (lost.includes(node) && (loss.node === host || fate === 'partitioned')))
   const views = [...together, ...state.near('membership', first.at, minute / 2).filter(isSameChange)]
   const effects = state
     .near(['link', 'restart'], first.at, 2 * minute)
@@ -43,14 +44,11 @@ export const membershipAccount: Narrator = (period, state) => {
   const own = (fate === 'silent' ? together.slice(0, 3) : [period]).flatMap(one => fates.get(one)?.reasons ?? [])
   const isPlanned = found.cause?.aspect === 'shutdown' || seen.severity === 'change'
   const text = isPlanned ? `${nodeList(lost)} left the cluster` : `${host} lost contact with ${nodeList(lost)}`
-  const mayRunTwice = !isPlanned && !period.end && recovery.evidence.some(one => one?.kind === 'operation-done')
-  const unfenced = `No recognised line shows a fencing: unless ${first.node} is down or has stopped its resources, they run twice.`
   return {
     event: claim(text, ...losses),
     onset: symptoms.first ?? first,
     meaning: [quorumAfter(first, state), fate === 'unknown' && !symptoms.first && mayBeOrderly(first, state)],
     ...recovery,
-    outcome: [...recovery.outcome, mayRunTwice && unless(['fenced', {}, first.at - minute], unfenced, first)],
     ...seen,
     ...found,
     reasons: [...(seen.reasons ?? []), ...own],
@@ -121,7 +119,10 @@ function partition(loss: Fact, sign: Fact | undefined, mirror: Fact | undefined,
     : mirror
       ? 'The nodes were partitioned: both sides kept running and lost each other, which points to the network.'
       : `${node} kept running and lost contact at the same time, which points to the network.`
-  const advice = `Check the switches and firewalls between ${nodeList([host, node])}${timed('around', sign ?? loss)}. A further link on another network (\`ring1_addr\`) survives the failure of one.`
+  // If only the path to a third node has failed, Totem may drop this one too.
+  const downs = state.all('link-down', { host }, at - minute / 2, at + 10 * second)
+  const down = downs.find(one => one.node === node) ?? downs.findLast(one => one.node !== host)
+  const advice = `Check the switches and firewalls between ${nodeList([host, down?.node ?? node])}${timed('around', sign ?? loss)}. A further link on another network (\`ring1_addr\`) survives the failure of one.`
   const cause = state.causeAmong('card', node, at) ?? state.causeAmong('card', host, at)
   return { fate: 'partitioned', cause, reasons: [claim(reason, sign, mirror)], advice: [claim(advice, sign, mirror)] }
 }

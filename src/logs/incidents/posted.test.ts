@@ -113,7 +113,7 @@ test.each<readonly [string, RegExp]>([
   ['00:00 sbd warning: inquisitor_child: /dev/sdb requested a reset', /^alpha was fenced by another node through sbd/],
   [
     '00:00 crmd notice: Node beta state is now lost\n00:02 crmd notice: Result of start operation for vip on alpha: 0 (ok)',
-    /^alpha lost contact with beta.* Yes, as of 10:00:02: vip was started on alpha/,
+    /^alpha lost contact with beta.* In part: vip was started on alpha.* they run twice/,
   ],
   [
     '00:00 crmd notice: Node beta state is now member\n00:20 pengine notice:  * Move   vip   ( alpha -> beta )',

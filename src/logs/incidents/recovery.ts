@@ -32,14 +32,24 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const removed = state.first('node-removed', { node: absent }, from)
   const idle = plans.filter(({ resource }) => ![...running, ...starts].some(one => one.resource === resource))
   const setbacks = idle.flatMap(({ resource, at }) => state.all(setbackKinds, { resource }, at)).filter(isOwn)
-  const stopped = setbacks
+  const setback = setbacks
     .filter(
       one => one.kind !== 'unplaceable' || !state.first('operation-begun', { resource: one.resource }, one.at + second),
     )
-    .find(({ action, order }) => !action || (action === 'start' && order > since.order))
+    .find(
+      ({ action, order, at }) =>
+        !action || (action === 'start' ? order > since.order : action === 'monitor' && at > since.at + skew),
+    )
+  // A monitor fails only after the resource has run again.
+  const stopped = setback?.action === 'monitor' ? undefined : setback
   const latest = awaited.filter(plan => plan === awaited.findLast(one => one.resource === plan.resource))
   const pending = latest.filter(({ resource }) => ![...shown, stopped].some(one => one?.resource === resource))
-  const end = awaited.length > 0 || stopped ? undefined : (starts.at(-1) ?? back)
+  const unfenced = `No recognised line shows a fencing: unless ${absent} is down or has stopped its resources, they run twice.`
+  const isSafe =
+    back ?? state.first('fenced', {}, from - minute) ?? state.causeAmong('shutdown', absent, from, 10 * minute)
+  const mayRunTwice = since.kind === 'node-lost' && starts.length > 0 && !isSafe
+  const unmanaged = state.current('switched-off', from, Infinity, absent).find(one => one.first.name === 'maintenance')
+  const end = awaited.length > 0 || stopped || mayRunTwice ? undefined : (starts.at(-1) ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
   const chosen = `The cluster chose ${namesIn(pending, 'to')} for ${namesIn(pending, 'resource', mostNamed)}`
   const away = `No recognised line shows ${absent} joining after that.`
@@ -54,6 +64,8 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
       say`${removed}${timed('at', removed)}.`,
       absent && { ...unless(['node-joined', { node: absent }, from + second], away, since), open: true },
     ],
+    mayRunTwice && claim(unfenced, since),
+    !end && claim(`${absent} was in maintenance, so the cluster does not recover what ran there.`, unmanaged?.first),
   ]
   return { end, outcome, evidence: [...starts, back] }
 }

@@ -39,7 +39,10 @@ export const operationAccount: Narrator = (period, state, general) => {
   // The scheduler recovers a resource only while it is failed, so the record is then a present one.
   const isRecalled = recoveries.length === 0 && facts.every(({ kind, when }) => kind === 'failure-on-record' && !when)
   const plans = state.all('planned', { resource }, first.at, last.at + 5 * second)
-  const promotion = plans.findLast(({ action }) => action === 'Promote')
+  const promotion = plans.findLast(
+    ({ action, order }) => action === 'Promote' && order < (period.repair?.order ?? Infinity),
+  )
+  const standby = plans.find(({ why }) => why?.endsWith('(on-fail=standby)'))
   const restarts = state.all('planned', {}, first.at, first.at + 2 * second).filter(one => one.action === 'Restart')
   const again = `The cluster decided at least ${recoveries.length} times to recover it, last${timed('at', recoveries.at(-1))}: it fails again${period.relapses > 0 ? '' : ', or its recovery does not finish'}.`
   const failedStop =
@@ -63,6 +66,7 @@ export const operationAccount: Narrator = (period, state, general) => {
       alongside(period, state),
       recoveries[0] && claim(`The cluster decided to restart ${namesIn(restarts, 'resource', 3)} too.`, ...restarts),
       banOf(bans, first),
+      claim(`That put ${standby?.node} in standby until a cleanup (on-fail=standby).`, standby),
       promotion?.node !== main.node && say`${promotion}.`,
     ],
     ...reasons,
@@ -78,7 +82,12 @@ export const operationAccount: Narrator = (period, state, general) => {
       ...advice,
       [
         ...remediesFor(period, main, bans, state),
-        unless(['cleared', { resource }, last.at + skew], cleanUp(main, commandsFor(main, state)), cleanup),
+        unless(
+          ['cleared', { resource }, last.at + skew],
+          cleanUp(main, commandsFor(main, state)),
+          cleanup,
+          !period.repair ? standby : undefined,
+        ),
       ],
       main.kind === 'operation-timeout' && claim(`If it was only slow, raise the timeout of its ${main.action}.`, main),
     ],

@@ -43,8 +43,11 @@ export function linkEvidence({ host, at }: Fact, lost: string[], symptoms: Sympt
   const lead = token && links[0] ? token.at - links[0].at : 0
   const ahead = lead > 0 ? ` ${duration(lead)} before the token was missed` : ''
   const rings = state.all('ring', { host }, at - second, at)
-  const isAlone = lost.length > 1 && rings.some(({ ring }) => ring?.members?.length === 1)
-  const there = lost.length > 1 ? 'to them failed, or the hosts' : 'to it failed, or the host'
+  const downs = new Set(
+    state.all(['link-down', 'unlinked'], { host }, symptoms.first?.at ?? at, at + 10 * second).map(one => one.node),
+  )
+  const isAlone = lost.length > 1 && downs.size !== 1 && rings.some(({ ring }) => ring?.members?.length === 1)
+  const there = lost.length > 1 && downs.size !== 1 ? 'to them failed, or the hosts' : 'to it failed, or the host'
   const where = `the network ${isAlone ? `of ${host} itself failed, or all the others at once` : `${there} or daemon there`}`
   // Totem may detect a dead host before knet does.
   const after = state.all('link-down', { host }, at, at + 10 * second).find(({ node }) => lost.includes(node))

@@ -66,6 +66,7 @@ function concernsCluster({ program, reason = '', explanation }: Fact): boolean {
 
 /** The order of the rules is the rank of incidents with equal severity. */
 const rules = {
+  overlap: { bad: ['started-twice'], good: ['overlap-ended'], of: [] },
   fencing: {
     bad: [...fencingSuccesses, ...fencingFailures, ...fencingSteps],
     good: ['fenced'],
@@ -202,9 +203,20 @@ const rules = {
   restart: { bad: ['restarted'], good: ['quorum-gained', 'node-joined'] },
   unsynchronised: { bad: ['unsynchronised'] },
   alone: { bad: ['alone'] },
-  plan: { bad: ['planned'], when: ({ action, to }) => action !== 'Promote' || to !== undefined, pause: pauseOfPlan },
+  plan: {
+    bad: ['planned'],
+    when: ({ action, to }) => action !== 'Promote' || to !== undefined,
+    pause: pauseOfPlan,
+    repair: 'cleared',
+  },
   shutdown: { bad: ['node-shutdown', 'host-shutdown', 'stopped'], good: ['started', 'daemon-started', 'node-joined'] },
-  'switched-off': { bad: ['attribute'], good: ['attribute'], of: ['node', 'resource', 'name'], when: switchesOff },
+  'switched-off': {
+    bad: ['attribute'],
+    good: ['attribute'],
+    of: ['node', 'resource', 'name'],
+    when: switchesOff,
+    pause: Infinity,
+  },
   record: { bad: ['failure-on-record'], good: ['cleared'], of: ['resource', 'node'], when: isOldRecord },
   clock: { bad: ['clock-behind'] },
   warning: {

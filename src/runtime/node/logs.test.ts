@@ -30,7 +30,7 @@ function linesOf(listener: (log: (event: string, text: string) => void) => Liste
 const planned = (...results: Results): object => plannedAfter([], results)
 
 type Results = readonly (readonly [Job, number])[]
-function plannedAfter(onAlpha: Results, onBeta: Results, { settings } = cluster.cib): object {
+function plannedAfter(onAlpha: Results, onBeta: Results, { settings, resources } = cluster.cib): object {
   const [alpha, beta] = cluster.cib.nodes.items as [NodeEntry, NodeEntry]
   const historyOf = (results: Results) =>
     results.reduce(
@@ -38,7 +38,7 @@ function plannedAfter(onAlpha: Results, onBeta: Results, { settings } = cluster.
       emptyHistory,
     )
   const nodes = List.of(asOnline(alpha, historyOf(onAlpha)), asOnline(beta, historyOf(onBeta)))
-  const transition = schedule(rec({ ...cluster.cib, quorate: true, nodes, settings }) as Cib)
+  const transition = schedule(rec({ ...cluster.cib, quorate: true, nodes, settings, resources }) as Cib)
   return { kind: 'Planned', transition, host: 0, cluster, deferred: setOf([]) }
 }
 
@@ -49,6 +49,7 @@ const isRead = (text: string): boolean => factIn({ program: 'muster', said: text
 test('a transition is logged once, with the failure on another node and the reason for the move', () => {
   const lines = linesOf(decisionLog, planned(started, failed), planned(started, failed))
   expect(lines.filter(isRead)).toEqual([
+    'nothing is in maintenance or standby',
     'on beta, monitor of web failed with 1 (error): no reply',
     'web has reached its migration threshold of 1 on beta',
     expect.stringMatching(/^decided to recover web from beta to alpha: it failed there too often/),
@@ -62,12 +63,36 @@ test('a resource that is active twice is logged as the reason for its restart', 
 
 test('the end of a fail count and a change of maintenance-mode are logged once, though they cause no action', () => {
   const cleaned = linesOf(decisionLog, planned(started, failed), planned(started), planned(started))
-  expect(cleaned.filter(isRead).slice(3)).toEqual(['the fail count of web on beta was cleared'])
+  expect(cleaned.filter(isRead).slice(4)).toEqual(['the fail count of web on beta was cleared'])
   const setting = '<nvpair id="m" name="maintenance-mode" value="true"/>'
   const config = `<crm_config><cluster_property_set id="o">${setting}</cluster_property_set></crm_config>`
-  const unmanaged = plannedAfter([], [started], clusterIn(cib(device).replace('<crm_config/>', config)).cib)
+  const unmanaged = plannedAfter(
+    [],
+    [started],
+    clusterIn(cib(device + trial('web')).replace('<crm_config/>', config)).cib,
+  )
   const lines = linesOf(decisionLog, planned(started), unmanaged, unmanaged, planned(started))
-  expect(lines.filter(isRead)).toEqual(['maintenance-mode is now on', 'maintenance-mode is now off'])
+  expect(lines.filter(isRead).slice(1)).toEqual(['maintenance-mode is now on', 'maintenance-mode is now off'])
+  expect(linesOf(decisionLog, unmanaged).filter(isRead)).toEqual([
+    'maintenance-mode is on',
+    'nothing else is in maintenance or standby',
+  ])
+})
+
+test.each([
+  ['ignore', 'the failure of web is ignored'],
+  ['block', 'web is blocked on beta until a cleanup'],
+])('a failure with on-fail=%s is logged once on the other nodes too', (value, line) => {
+  const monitor = `<operations><op id="m" name="monitor" interval="1s" on-fail="${value}"/></operations>`
+  const signal = plannedAfter([], [started, failed], clusterIn(cib(device + trial('web', monitor))).cib)
+  const lines = linesOf(decisionLog, signal, signal).filter(isRead)
+  expect(lines.slice(1)).toEqual(['on beta, monitor of web failed with 1 (error): no reply', line])
+})
+
+test('the maintenance of a group is logged without that of its members', () => {
+  const group = `<group id="site">${meta({ maintenance: 'true' })}${trial('web')}</group>`
+  const lines = linesOf(decisionLog, planned(started), plannedAfter([], [started], clusterIn(cib(device + group)).cib))
+  expect(lines.filter(isRead).slice(1)).toEqual(['maintenance of resource site is now on'])
 })
 
 test('a failed stop is logged as the reason for the fencing', () => {

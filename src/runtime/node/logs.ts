@@ -11,13 +11,17 @@ export function decisionLog(log: Log): Listener {
   let conditions: Conditions | undefined
   function planned(signal: Planned): void {
     try {
-      const now = conditionsOf(signal.transition.work)
-      for (const line of conditionLines(conditions ?? now, now)) log('decision', line)
-      conditions = now
+      const { work } = signal.transition
+      // Until its first quorum, a node may have an outdated CIB.
+      if (conditions || work.cib.quorate) {
+        const now = conditionsOf(work)
+        for (const line of conditionLines(conditions, now)) log('decision', line)
+        conditions = now
+      }
       const lines = decisionLines(signal)
       // The rest of an interrupted transition is planned again, and is not logged twice.
       for (const line of lines)
-        if (!before.has(line)) log('decision', line, line.startsWith('decided to fence') ? 'warning' : 'info')
+        if (!before.has(line)) log('decision', line, /^decided to fence| is blocked /.test(line) ? 'warning' : 'info')
       before = new Set(lines)
     } catch (error) {
       // An exception would halt the node, and get it fenced.

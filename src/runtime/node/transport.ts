@@ -7,6 +7,7 @@ import type { Ports } from '../host/ports.ts'
 import { readAuthkeys } from '../ring/authkey.ts'
 import { evsCodec } from '../ring/codec.ts'
 import { createEnvelope, type EnvelopeOptions } from '../ring/envelope.ts'
+import { keyWatch } from '../ring/key-watch.ts'
 import type { KnetSettings } from '../ring/knet/settings.ts'
 import type { Cipher } from '../ring/sealing.ts'
 import type { Transport, UdpOptions } from '../ring/udp.ts'
@@ -49,7 +50,17 @@ export async function openTransport(
   const deliver: UdpOptions['deliver'] = (from, message) => {
     if (host()?.deliver(from, message) === false) transport?.counters.count('no machine handles it')
   }
-  const udpu = { self, port, addresses, blockUnlisted, codec: evsCodec(protocol), deliver, ...(keys && { envelope }) }
+  const watch = keyWatch(text => log('link', text, 'warning'), system.clock)
+  const udpu = {
+    self,
+    port,
+    addresses,
+    blockUnlisted,
+    codec: evsCodec(protocol),
+    deliver,
+    ...(keys && { envelope }),
+    watch,
+  }
   if (knet) {
     const onUdpu = (any: boolean) => host()?.configure('Totempg', { netmtu: knet.packets[any ? 'udpu' : 'knet'] })
     transport = await system.openKnet({ ...udpu, onUdpu, settings: knet.settings, keys: keys ?? [], log })

@@ -1,34 +1,68 @@
-import type { Work_ } from '../../../gen/policy/state.ts'
+import type { Host, Resource, Work_ } from '../../../gen/policy/state.ts'
+import { boolValue } from '../../../gen/policy/values.ts'
+import { resourceAt } from '../../policy/lookup.ts'
 
 /** What keeps the cluster from running or managing resources, and may change without any action. */
 export interface Conditions {
-  readonly switches: ReadonlyMap<string, boolean>
+  /** The settings that are on. */
+  readonly switches: ReadonlySet<string>
   /** The resources that have a fail count, for each node that is online. */
   readonly failed: ReadonlyMap<string, ReadonlySet<string>>
+  /** The health attributes that are red, for each node that is online. */
+  readonly unhealthy: ReadonlyMap<string, ReadonlySet<string>>
 }
 
-export function conditionsOf({ options, hosts, cib }: Work_): Conditions {
-  const online = hosts.items.filter(host => host.online)
+/** Limits the lines of one transition, since the token waits while they are written. */
+const mostLines = 50
+
+export function conditionsOf(work: Work_): Conditions {
+  const online = work.hosts.items.filter(host => host.online)
   const names = new Set(online.map(({ name }) => name))
-  const entries = cib.nodes.items.filter(({ name }) => names.has(name))
+  const entries = work.cib.nodes.items.filter(({ name }) => names.has(name))
+  const redOn = ({ attributes }: Host): string[] =>
+    [...attributes].flatMap(([name, { text }]) => (name.startsWith('#health') && text === 'red' ? name : []))
   return {
-    switches: new Map([
-      ['maintenance-mode', options.maintenance],
-      ['stop-all-resources', options.stopAll],
-      ...online.map(({ name, maintenance }) => [`maintenance of ${name}`, maintenance] as const),
-    ]),
+    switches: new Set(switchesOf(work)),
     failed: new Map(entries.map(({ name, failures }) => [name, new Set(failures.items.map(one => one.name))])),
+    unhealthy: new Map(online.map(host => [host.name, new Set(redOn(host))])),
   }
 }
 
-/** Log lines for the changes between two transitions. A fail count is cleared by a cleanup or by its failure-timeout. */
-export function conditionLines(before: Conditions, now: Conditions): string[] {
-  const switched = [...now.switches].filter(([name, isOn]) => before.switches.get(name) === !isOn)
-  const cleared = [...now.failed].flatMap(([node, failed]) =>
-    [...(before.failed.get(node) ?? [])].flatMap(name => (failed.has(name) ? [] : `${name} on ${node}`)),
-  )
+function switchesOf(work: Work_): string[] {
+  const { options, hosts, resources } = work
+  const isMaintained = ({ meta }: Resource): boolean => boolValue(meta, 'maintenance', false)
+  const inherits = ({ parent }: Resource): boolean => parent !== null && isMaintained(resourceAt(work, parent))
   return [
-    ...switched.map(([name, isOn]) => `${name} is now ${isOn ? 'on' : 'off'}`),
-    ...cleared.map(one => `the fail count of ${one} was cleared`),
+    ...(options.maintenance ? ['maintenance-mode'] : []),
+    ...(options.stopAll ? ['stop-all-resources'] : []),
+    ...hosts.items.flatMap(({ name, attributes }) =>
+      ['maintenance', 'standby'].flatMap(one => (boolValue(attributes, one, false) ? `${one} of ${name}` : [])),
+    ),
+    ...resources.items.flatMap(one =>
+      isMaintained(one) && !inherits(one) ? `maintenance of resource ${one.name}` : [],
+    ),
   ]
+}
+
+/**
+ * Log lines for the changes between two transitions. A fail count is cleared by a cleanup or by its failure-timeout. The first
+ * transition lists what is on, since that may have changed while the node was away.
+ */
+export function conditionLines(before: Conditions | undefined, now: Conditions): string[] {
+  const lacking = (some: Iterable<string> = [], others?: ReadonlySet<string>) =>
+    [...some].filter(one => !others?.has(one))
+  const lines = [
+    ...lacking(now.switches, before?.switches).map(name => `${name} is ${before ? 'now ' : ''}on`),
+    ...lacking(before?.switches, now.switches).map(name => `${name} is now off`),
+    ...[...now.unhealthy].flatMap(([node, red]) => [
+      ...lacking(red, before?.unhealthy.get(node)).map(name => `${name} of ${node} is red`),
+      ...lacking(before?.unhealthy.get(node), red).map(name => `${name} of ${node} is no longer red`),
+    ]),
+    ...[...now.failed].flatMap(([node, failed]) =>
+      lacking(before?.failed.get(node), failed).map(name => `the fail count of ${name} on ${node} was cleared`),
+    ),
+  ]
+  if (lines.length > mostLines)
+    return [...lines.slice(0, mostLines), `${lines.length - mostLines} more such changes are not logged`]
+  return before ? lines : [...lines, `nothing ${now.switches.size > 0 ? 'else ' : ''}is in maintenance or standby`]
 }

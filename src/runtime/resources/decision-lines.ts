@@ -29,8 +29,14 @@ export function decisionLines({ transition: { work, synapses }, host, deferred }
   const isNew = (id: number): number => Number(resourceAt(work, id).active.size === 0)
   const explained = changed.sort((a, b) => isNew(a) - isNew(b) || a - b).slice(0, maxExplained)
   const more = changed.length - explained.length
+  const untouched = work.resources.items
+    .flatMap(({ sort, blocked, ignoresFailures }, id) =>
+      sort === 'Primitive' && (blocked || ignoresFailures) ? id : [],
+    )
+    .slice(0, maxExplained)
   return [
-    ...explained.flatMap(id => failureLines(work, id, host)),
+    ...[...new Set([...explained, ...untouched])].flatMap(id => failureLines(work, id, host)),
+    ...untouched.flatMap(id => inactionLine(work, id) ?? []),
     ...fencings,
     ...explained.flatMap(id => changeLine(work, id) ?? []),
     ...(more > 0 ? [`the transition changes ${more} more resources`] : []),
@@ -39,8 +45,8 @@ export function decisionLines({ transition: { work, synapses }, host, deferred }
 
 /** A failure on this node is omitted, because it was logged when the operation ended. */
 function failureLines(work: Work_, id: number, here: number): string[] {
-  const { name, failed, active, threshold } = resourceAt(work, id)
-  if (!failed) return []
+  const { name, failed, ignoresFailures, active, threshold } = resourceAt(work, id)
+  if (!failed && !ignoresFailures) return []
   return active.items.flatMap(host => {
     const node = hostName(work, host)
     const last = historyOn(work, id, host).items.findLast(one => one.latest)
@@ -53,11 +59,20 @@ function failureLines(work: Work_, id: number, here: number): string[] {
     const limit = threshold < infinity ? ` of ${threshold}` : ''
     return [
       ...(host === here || text === undefined ? [] : [`on ${node}, ${text}`]),
-      ...(threshold > 0 && count >= threshold && task !== 'stop'
+      ...(threshold > 0 && count >= threshold && task !== 'stop' && !ignoresFailures
         ? [`${name} has reached its migration threshold${limit} on ${node}`]
         : []),
     ]
   })
+}
+
+/** Says why the cluster does nothing about a resource. */
+function inactionLine(work: Work_, id: number): string | undefined {
+  const { name, blocked, failed, active } = resourceAt(work, id)
+  if (active.size === 0) return undefined
+  if (!blocked) return `the failure of ${name} is ignored`
+  const why = active.size > 1 ? `: it is active on ${active.size} nodes` : failed ? ' until a cleanup' : ''
+  return `${name} is blocked on ${active.items.map(host => hostName(work, host)).join(' and ')}${why}`
 }
 
 function changeLine(work: Work_, id: number): string | undefined {

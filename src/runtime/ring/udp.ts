@@ -22,6 +22,8 @@ export interface UdpOptions {
   readonly envelope?: (greet: EnvelopeOptions['greet']) => Envelope
   /** Defers the node's messages to itself; `setImmediate` without it. */
   readonly soon?: (run: () => void) => void
+  /** Is told what became of each datagram. */
+  readonly watch?: (source: string, arrival: Arrival) => void
   /** Never called while `send` runs. */
   readonly deliver: (from: NodeId, message: Named) => void
 }
@@ -56,7 +58,7 @@ export interface Relinking {
 export async function openUdp(options: UdpOptions): Promise<Transport> {
   const bound = await bindEndpoint(options.self, options, 2 ** 20)
   const udpu = udpuOver(bound, createOutlet(), options)
-  bound.datagrams.listen((bytes, source) => udpu.arrive(udpu.accept(bytes, source)))
+  bound.datagrams.listen((bytes, source) => udpu.arrive(udpu.accept(bytes, source), source))
   bound.socket?.on('error', () => udpu.counters.count('socket error'))
   return udpu
 }
@@ -67,7 +69,7 @@ export type Arrival = { readonly from: NodeId; readonly message: Named } | strin
 interface Udpu extends Transport {
   readonly accept: (bytes: Uint8Array, source: string) => Arrival
   /** Counts an arrival, and delivers it if it is a message. */
-  readonly arrive: (arrival: Arrival) => void
+  readonly arrive: (arrival: Arrival, source: string) => void
 }
 
 /** udpu on a socket that the caller listens to. */
@@ -96,8 +98,9 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
     return outlet.isCut(from) ? 'cut' : { from, message: decoded.message }
   }
 
-  function arrive(accepted: Arrival): void {
+  function arrive(accepted: Arrival, source: string): void {
     if (!open) return
+    options.watch?.(source, accepted)
     count.count(typeof accepted === 'string' ? accepted : 'received')
     if (typeof accepted !== 'string') options.deliver(accepted.from, accepted.message)
   }

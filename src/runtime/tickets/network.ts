@@ -84,7 +84,7 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
   const end = endpoint({ datagrams }, addresses)
   // This drops a message whose sender is not the member of the certificate.
   const transport = udpuOver(end, outlet, { ...options, soon: daemon.system.clock.soon })
-  datagrams.listen((bytes, source) => transport.arrive(transport.accept(bytes, source)))
+  datagrams.listen((bytes, source) => transport.arrive(transport.accept(bytes, source), source))
   const others = [...addresses].filter(([id]) => id !== self)
   daemon.serve([
     {

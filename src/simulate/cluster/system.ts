@@ -159,7 +159,7 @@ function socketOf(
 function udpOf(world: World, process: Process, peers: ReadonlyMap<NodeId, Machine>, options: UdpOptions): Transport {
   const datagrams = socketOf(world, process, peers, options, 0)
   const udpu = udpuOver(endpoint({ datagrams }, options.addresses), createOutlet(), options)
-  datagrams.listen((bytes, from) => udpu.arrive(udpu.accept(bytes, from)))
+  datagrams.listen((bytes, from) => udpu.arrive(udpu.accept(bytes, from), from))
   return udpu
 }
 

@@ -8,6 +8,8 @@ function line(kind: Wording[0], pattern: RegExp, fixed: Wording[2] = {}): Wordin
   return [kind, new RegExp(`^${source}$`), fixed]
 }
 
+const setting = '(?<name>maintenance(?:-mode)?|standby|stop-all-resources)(?: of resource <resource>| of <node>)?'
+
 /** The messages of Muster's own daemon. The suites `failovers-live` and `injected` and `runtime/node/logs.test.ts` check them against its logs. */
 export const muster: Wordings = {
   programs: /^muster$/,
@@ -31,8 +33,16 @@ export const muster: Wordings = {
     line('running', /<resource> runs here(?:, promoted)?/, { name: 'probe' }),
     line('cleared', /<resource> does not run here/, { name: 'probe' }),
     line('cleared', /the fail count of <resource> on <node> was cleared/),
-    line('attribute', /(?<name>maintenance) of <node> is now (?<value>on|off)/),
-    line('attribute', /(?<name>maintenance-mode|stop-all-resources) is now (?<value>on|off)/, { node: 'the cluster' }),
+    line('attribute', new RegExp(`${setting} is now (?<value>on|off)`), { node: 'the cluster' }),
+    line('attribute', new RegExp(`${setting} is (?<value>on)`), { node: 'the cluster', action: 'found' }),
+    line('attribute', /nothing (?:else )?is in maintenance or standby/),
+    line('attribute', /(?<name>#health\S*) of <node> is (?<value>red|no longer red)/, { action: 'found' }),
+    line('active-twice', /<resource> is (?<reason>blocked) on .*: it is active on (?<count>\d+) nodes/),
+    line('given-up', /<resource> is (?<value>blocked) on <node> until a cleanup/),
+    line('failure-ignored', /the failure of <resource> is ignored/),
+    line('foreign-packets', /cannot authenticate the packets from (?<value>\S+): .*/, {
+      reason: 'that it cannot authenticate, as when the sender has another authkey or other crypto settings',
+    }),
     line('banned', /<resource> has reached its migration threshold(?: of (?<count>\d+))? on <node>/),
     line('fence-wanted', /decided to fence <node>(?:: (?<reason>.*))?/),
     ...['Move', 'Migrate', 'Recover'].map(action =>
@@ -70,6 +80,8 @@ export const muster: Wordings = {
     line('quorum-lost', /not quorate: .*/),
     line('quorum-gained', /quorate: .*/),
     line('fence-requested', /(?<client>the operator on \S+) requests fencing \(\w+\) of <node>/),
+    // The line on the decision has the exact reason.
+    line('fence-requested', /(?:reboot|off|poweroff) of <node> by (?<name>[\w.-]+), since on-fail, .*/),
     // This precedes the call of the device. A request with the detail `device` would stand for its success.
     line('fence-requested', /(?:reboot|off|poweroff) of <node> by (?<name>[\w.-]+)(?:, since (?<why>.+))?/),
     line('fence-delayed', /fencing of <node> waits (?<span>\d+ s): <device>/),

@@ -100,11 +100,11 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
     return listed && handle.admitsUdpu(arrival.from) ? arrival : otherwise
   }
 
-  function arrive(arrival: Arrival): void {
+  function arrive(arrival: Arrival, source: string): void {
     const any = handle.machines.links().udpu.items.length > 0
     if (any !== anyUdpu) options.onUdpu(any)
     anyUdpu = any
-    udpu.arrive(arrival)
+    udpu.arrive(arrival, source)
   }
 
   function readdress(now: Endpoint['addresses']): void {
@@ -115,7 +115,7 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
   }
 
   function listen([link, { socket, datagrams }]: readonly [number, Endpoint]): void {
-    datagrams.listen((datagram, source) => open && arrive(accept(link, datagram, source)))
+    datagrams.listen((datagram, source) => open && arrive(accept(link, datagram, source), source))
     socket?.on('error', () => count('socket error'))
   }
 
