@@ -82,9 +82,12 @@ async function mistakesInHistory(
   return [...mistakes.values()]
 }
 
-/** The last line of a host that has lost power may be of any age. */
+/** The last line of a host that has lost power may be of any age. An answer without a cause quotes the errors of a whole minute. */
 function statementsOf({ what, why, over }: Answer): Answer['what'] {
-  return [...what, ...why, ...over].filter(({ text }) => !text.includes('breaks off'))
+  const quoted = why.findIndex(({ text }) => text.startsWith('At about that time'))
+  return [...what, ...(quoted < 0 ? why : why.slice(0, quoted)), ...over].filter(
+    ({ text }) => !text.includes('breaks off'),
+  )
 }
 
 /** Concatenates the logs of consecutive steps, and tells from which step a line is. */

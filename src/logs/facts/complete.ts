@@ -4,7 +4,7 @@ import { type Fact, type FactKind, minute, type Stated, second, unnamedHost } fr
 import { withDaemonLosses } from './process-groups.ts'
 import { asFailure, mayBeCounted, withImpliedCleanups, withoutRecalled, withRecordsInEffect } from './records.ts'
 import { withStorageEnds } from './storage.ts'
-import { withImpliedResets } from './switches.ts'
+import { withForgottenHealth, withImpliedResets } from './switches.ts'
 import { withUnitErrors } from './units.ts'
 
 const tellsOfFailure = /^(?:operation-failed|operation-timeout|failure-on-record|banned)$/
@@ -14,7 +14,10 @@ const isOwnLoss = ({ reason = '' }: Fact): boolean => reason.startsWith("We're n
 /** Adds the facts that the rings imply, and corrects those whose meaning depends on other lines. The facts are in time order. */
 export function completed(given: readonly Fact[], ids: ReadonlyMap<number, string>): Fact[] {
   const implied = withImpliedFencings(
-    withRingChanges(withoutPassingRefusals(withStorageEnds(withRestarts(withImpliedResets(given)))), ids),
+    withRingChanges(
+      withoutPassingRefusals(withStorageEnds(withRestarts(withForgottenHealth(withImpliedResets(given))))),
+      ids,
+    ),
   )
   const results = withoutRecalled(withImpliedResults(withDaemonLosses(implied).flatMap(asFailure)))
   const facts = withUnitErrors(withImpliedCleanups(withRecordsInEffect(results)))

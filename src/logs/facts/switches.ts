@@ -23,3 +23,24 @@ export function withImpliedResets(facts: readonly Fact[]): Fact[] {
     return fact
   })
 }
+
+/** A node starts without its health attributes. Its agents set them again if the fault lasts. */
+export function withForgottenHealth(facts: readonly Fact[]): Fact[] {
+  const red = new Map<string, Set<string>>()
+  return facts.flatMap((fact): Fact | Fact[] => {
+    const { kind, node, name = '', value } = fact
+    if (kind === 'attribute' && name.startsWith('#health')) {
+      if (value === 'red') red.set(node, (red.get(node) ?? new Set<string>()).add(name))
+      else red.get(node)?.delete(name)
+    }
+    if (kind !== 'started') return fact
+    const names = [...(red.get(node) ?? [])]
+    red.delete(node)
+    return [
+      fact,
+      ...names.map(
+        (one): Fact => ({ ...fact, kind: 'attribute', name: one, value: 'reset by a restart', action: 'found' }),
+      ),
+    ]
+  })
+}

@@ -121,7 +121,9 @@ function missingCause({ period, event: { from } }: Account): Claim {
 function effectOf({ path: [{ period: own, onset, end }], parts }: Incident): Claim | undefined {
   if (own.aspect === 'overlap' || (end && /^(?:operation|membership)$/.test(own.aspect))) return undefined
   const isFencing = own.aspect === 'fencing'
-  const notable = isFencing ? ['blocked', 'dlm'] : [own.aspect !== 'quorum' && 'quorum', 'plan', 'blocked']
+  const notable = isFencing
+    ? ['blocked', 'dlm']
+    : [own.aspect !== 'quorum' && 'quorum', onset.action !== 'stop' && 'plan', 'blocked']
   // What a fenced node had planned came to nothing, and the account of a failure tells of its recovery.
   const isNew = ({ at, host, action, resource }: Fact) =>
     at >= onset.at && (isFencing ? host !== own.node : action !== 'Recover' || resource !== onset.resource)
@@ -137,7 +139,10 @@ function whyOf(path: readonly Account[]): Claim[] {
     if (!cause) return reasons
     const leads = stated ? ['Because', 'That was because'] : ['Most likely because', 'Before that,']
     const text = `${leads[i === 0 && reasons.length === 0 ? 0 : 1]} ${cause.event.text}.`
-    // A pause is logged only when it has ended.
-    return [...reasons, { ...cause.event, text, ...(cause.period.aspect !== 'stall' && { before: period.last }) }]
+    // A pause is logged only when it has ended, and a wrong key only after a while.
+    return [
+      ...reasons,
+      { ...cause.event, text, ...(!/^(?:stall|foreign)$/.test(cause.period.aspect) && { before: period.last }) },
+    ]
   })
 }

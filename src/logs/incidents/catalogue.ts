@@ -62,7 +62,6 @@ export const causes: ByAspect<readonly Aspect[]> = {
   card: ['shutdown'],
   remote: ['shutdown'],
   'split-brain': ['replication'],
-  'active-twice': ['membership'],
   overlap: ['membership'],
   replica: ['replication'],
   operation: ['replica'],

@@ -2,7 +2,7 @@ import { shellWord } from '../../core/shell.ts'
 import { listed } from '../../report/check-text.ts'
 import { duration } from '../duration.ts'
 import { describe } from '../facts/describe.ts'
-import { type Fact, minute, second } from '../facts/fact.ts'
+import { type Fact, minute, second, skew } from '../facts/fact.ts'
 import { distinctBy, groupedBy } from '../grouped.ts'
 import type { Aspect } from '../state/aspects.ts'
 import type { Claim } from '../state/claims.ts'
@@ -106,7 +106,9 @@ function causeOfDecision(decision: Fact, state: State, obstacles: readonly Aspec
     ...recent('active-twice'),
     ...recent('switched-off').filter(isOwn),
     ...state.current(['unfit', 'shutdown'], at, minute).filter(isOwn),
-    ...state.current(['membership', 'remote'], at, reaction).filter(isOwn),
+    ...state
+      .current(['membership', 'remote'], at, reaction)
+      .filter(one => isOwn(one) && (one.end?.at ?? at) >= at - skew),
     ...recent('ban').filter(({ first }) => first.resource?.includes(resource ?? '')),
     ...recent('quorum').filter(one => one.node === host && !one.end),
     ...(['operation', 'fencing', 'ticket', 'switched-off'] as const).flatMap(aspect => recent(aspect).slice(-1)),
@@ -121,8 +123,10 @@ function bearsOn({ kind, name, value }: Fact, plans: readonly Fact[]): boolean {
 
 /** Finds a join of the target node just before a move. When the cluster starts, the old node joins too. */
 function failbackOf({ node, to, host, at, reason }: Fact, state: State): Claim | undefined {
-  const joins = state.all('node-joined', {}, at - minute, at)
+  const joins = state.all('node-joined', { host }, at - minute, at)
   const join = joins.findLast(one => one.node === to) ?? joins.findLast(one => /^node \d+$/.test(one.node))
+  // A node is usually put in standby before it is stopped.
+  if (state.first('node-shutdown', { node }, at, at + minute)) return undefined
   if (!join || reason || !to || state.first('node-joined', { node, host }, join.at - reaction, at)) return undefined
   const text = `Possibly because ${join.node} had joined ${duration(at - join.at)} before: resources move to a node that returns, unless resource-stickiness keeps them where they run.`
   return claim(text, join)

@@ -79,7 +79,14 @@ function afterSuccess(period: Period, done: Fact, plans: readonly Fact[], state:
   const alive = heard ?? facts.find(one => one.kind === 'fenced' && one.host === node && isOfPeer(one))
   if (!alive) {
     const failure = factOf(period, 'device-failed', 'no-device', 'fence-failed')
-    const recovered = { event, ...recoveryOf(done, plans, state, node) }
+    const recovery = recoveryOf(done, plans, state, node)
+    const survived = state.first('node-lost', { host: node }, period.first.at - minute / 4, done.at)
+    const doubt = `But ${node} kept running after its loss: unless it was then really switched off, or stopped its resources, they ran twice.`
+    const recovered = {
+      event,
+      ...recovery,
+      outcome: [...recovery.outcome, done.by === 'a human' && claim(doubt, survived)],
+    }
     if (!failure || failure.order > done.order) return recovered
     const covers = complaintsDuring(period, state)
     const meaning = [
@@ -118,10 +125,17 @@ function afterFailure(period: Period, state: State): Draft {
   const sign = complaint ?? failure
   const back = state.all('node-joined', { node }, last.at).find(one => followsForCertain(one, last))
   // Both sides of a split try to fence, and the loser logs only its request.
-  const resets = ['boot', 'zeros', 'fenced', 'fence-received', 'host-shutdown'] as const
+  const resets = ['boot', 'zeros', 'fenced', 'fence-received', 'host-shutdown', 'started'] as const
   const ends = state.all(resets, { node: first.host }, last.at, last.at + 10 * minute)
   // A fence device may press the power key.
-  const beaten = !failure && first.host !== node && ends.find(one => one.kind !== 'host-shutdown' || one.reason)
+  const beaten =
+    !failure &&
+    first.host !== node &&
+    ends.find(one =>
+      one.kind === 'started'
+        ? !state.first('node-shutdown', { node: first.host }, last.at, one.at)
+        : one.kind !== 'host-shutdown' || one.reason,
+    )
   const offline = state.first(['node-offline', 'node-joined'], { node, program: 'status' })
   // A node that an operator wants fenced may be running its resources as before.
   const isAwaited = !orderIn(period) || lossesOf(node, last, state).length > 0
@@ -155,6 +169,7 @@ function afterFailure(period: Period, state: State): Draft {
       failure?.kind === 'no-device' && !complaint ? listDevices : claim(sign?.explanation?.advice ?? testDevice, sign),
     ],
     covers: devices,
+    ...(beaten && beaten.kind === 'fenced' && beaten.by === node && { severity: 'note' }),
   }
 }
 

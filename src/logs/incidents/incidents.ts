@@ -17,7 +17,7 @@ export interface Incident {
 }
 
 /** The periods of these aspects are incidents of their own, even if they share a cause with a graver one. */
-const independent: readonly Aspect[] = ['fencing', 'operation', 'split-brain', 'active-twice']
+const independent: readonly Aspect[] = ['overlap', 'fencing', 'operation', 'split-brain', 'active-twice']
 /** Only this many of the latest periods of each aspect are explained. */
 const mostOfAspect = 200
 const longestPath = 6
@@ -43,7 +43,13 @@ export function incidentsIn(state: State): { readonly incidents: Incident[]; rea
   for (const candidate of candidates) {
     const [head] = candidate.path
     const shared = independent.includes(head.period.aspect) ? [head] : candidate.path
-    const owner = shared.flatMap(({ period }) => owners.get(period) ?? [])[0] ?? accompanied(head, incidents)
+    // A loss of quorum among the survivors is an outage that the answer about a fencing does not mention.
+    const mayOwn = ({ path: [{ period }, ...causes] }: Incident) =>
+      head.period.aspect !== 'quorum' ||
+      period.aspect !== 'fencing' ||
+      period.node === head.period.node ||
+      causes.includes(head)
+    const owner = shared.flatMap(({ period }) => owners.get(period) ?? []).find(mayOwn) ?? accompanied(head, incidents)
     if (!owner) incidents.push(candidate)
     else if (!owner.path.includes(head)) owner.parts.push(head)
     for (const period of candidate.path.flatMap(one => [one.period, ...one.covers]))
@@ -96,7 +102,7 @@ function latestFirst(aspect: Aspect, state: State): Period[] {
   for (const period of periods.sort((a, b) => order(a) - order(b))) {
     const since = period.first.at - (bursts[0]?.[0]?.first.at ?? -Infinity)
     const isOver = bursts[0]?.every(({ end }) => end && end.at < period.first.at - aftermath)
-    if (/^(?:operation|replica)$/.test(aspect) ? since <= burst && !isOver : aspect === 'plan' && since < second)
+    if (/^(?:operation|replica)$/.test(aspect) ? since <= burst && !isOver : aspect === 'plan' && since < second / 4)
       bursts[0]?.push(period)
     else bursts.unshift([period])
   }

@@ -31,7 +31,8 @@ export const membershipAccount: Narrator = (period, state) => {
   const isDoubled = losses.filter(({ value }) => value === undefined).length >= numbered.length
   const lost = losses.filter(one => !(isDoubled && numbered.includes(one))).map(({ node }) => node)
   const symptoms = symptomsOf(host, losses, state)
-  const isSameChange = ({ node, first: loss }: Period) =>
+  const isSameChange = ({ node, first: loss, end }: Period) =>
+    (end?.at ?? Infinity) >= (symptoms.first ?? first).at - skew &&
     loss.at <= (period.end?.at ?? Infinity) + skew &&
     (lost.includes(loss.node) || (lost.includes(node) && (loss.node === host || fate === 'partitioned')))
   const views = [...together, ...state.near('membership', first.at, minute / 2).filter(isSameChange)]

@@ -1,6 +1,6 @@
 import { servantCauses } from '../../formats/meanings/reasons.ts'
 import { nodeList } from '../facts/describe.ts'
-import { type FactKind, isDuringStart, isOfFenceDevice, second } from '../facts/fact.ts'
+import { type FactKind, isDuringStart, lastTime, minute, second } from '../facts/fact.ts'
 import { distinctBy } from '../grouped.ts'
 import type { Aspect } from '../state/aspects.ts'
 import type { Narrator } from './account.ts'
@@ -12,8 +12,8 @@ import { messageAccount } from './messages.ts'
 import { linkAccount, packetsAccount, tokenAccount } from './network.ts'
 import { quorumAccount } from './quorum.ts'
 import { rebootAccount, resetAccount, watchdogAccount } from './resets.ts'
-import { agentAccount, banAccount, operationAccount } from './resources.ts'
-import { claim, say } from './sentences.ts'
+import { agentAccount, banAccount, operationAccount, twiceAccount } from './resources.ts'
+import { claim, say, timed } from './sentences.ts'
 import { statusAccount } from './summary.ts'
 
 /** The aspects that need more than their general account. */
@@ -50,10 +50,12 @@ export const narrators: Partial<Record<Aspect, Narrator>> = {
     const outcome = [claim('Yes, unless lines are missing: a later decision did not log that error.', later)]
     return end || later ? { severity: 'possible', ...(later && { outcome }) } : {}
   },
-  'active-twice': ({ main }) => ({
-    ...(isOfFenceDevice(main) && { severity: 'note' }),
-    ...(main.reason && { meaning: ['With multiple-active=block, the cluster leaves that to an administrator.'] }),
-  }),
+  'active-twice': twiceAccount,
+  foreign: ({ node, first, last }, state, { outcome }) => {
+    const join = state.all('node-joined', { host: node }, lastTime(last) + second).find(one => one.node !== node)
+    const cured = say`Possibly: ${join}${timed('at', join)}, and no such packet is logged after that.`
+    return { outcome: [[cured, ...outcome]], covers: state.near('foreign', first.at, minute) }
+  },
   // The kernel logs links as down while it sets them up.
   card: ({ node, first }, state) =>
     state.all(['boot', 'started'], { node }).some(start => isDuringStart(first, start)) ? { severity: 'note' } : {},

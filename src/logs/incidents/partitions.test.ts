@@ -72,3 +72,47 @@ test('a setting that was reset while the node was away has ended, and one that i
 test('a device that failed in the second of the successful fencing is named', async () => {
   expect(await told('01:00 n1 ipmi could not fence n2: no answer\n01:00 n1 n2 is fenced')).toMatch(/ipmi failed/)
 })
+
+const healed = '01:10 n1 n2 (node 2) has joined\n01:10 n2 n1 (node 1) has joined\n'
+
+test.each([
+  [
+    'a confirmation of a node that kept running is doubted',
+    `${split}01:00 n1 decided to fence n2\n01:10 n1 the operator on n1 confirms that n2 is off`,
+    /But n2 kept running after its loss/,
+  ],
+  [
+    'a partition is not hidden by a later loss of the same node',
+    `${split + healed}01:25 n1 n2 (node 2) has left`,
+    /^n1 lost contact with n2.*\n.*Both sides kept running/,
+  ],
+  [
+    'the start of a second split does not end the first',
+    `${healed}01:11 n1 decided to move db from n1 to n2: it is active on n1 and n2\n01:12 n1 stop of db done
+    01:40 n1 n2 (node 2) has left\n01:41 n1 start of db done`,
+    /^n1 lost contact.*run twice.*\ndb may be active.* Yes, as of 10:01:12/,
+  ],
+  [
+    'the survivors of a fencing may have been without quorum',
+    `00:00 n1 quorate: 2 of 3 votes\n01:00 n1 n2 (node 2) has left\n01:00 n1 not quorate: 1 of 3 votes\n01:20 n1 quorate: 2 of 3 votes
+    01:20 n1 decided to fence n2: peer is no longer part of the cluster\n01:21 n1 n2 is fenced`,
+    /^n2 was fenced.*\nn1 lost quorum/,
+  ],
+  [
+    'a restart ends red health',
+    '00:00 n1 #health-disk of n2 is red\n01:00 n2 process start 2 on x',
+    /Yes, as of 10:01:00: #health-disk of n2 was reset by a restart/,
+  ],
+  [
+    'a wrong key explains a start without quorum',
+    '00:00 n2 process start 2 on x\n00:00 n2 not quorate: 1 of 3 votes\n00:06 n2 cannot authenticate the packets from 192.0.2.1: x',
+    /^n2 started, and had no quorum.*from 192.0.2.1 that it cannot authenticate/,
+  ],
+  [
+    'commands in quick succession keep their own reasons',
+    '00:00 n1 decided to move web from n1 to n2: n1 is in standby\n00:02 n1 decided to stop db on n1: its target-role is Stopped',
+    /^The cluster decided to stop db on n1.*target-role.*\n.*move web/,
+  ],
+])('%s', async (_, text, expected) => {
+  expect(await told(text)).toMatch(expected)
+})

@@ -94,6 +94,7 @@ function startsAfter(since: Fact, plans: readonly Fact[], state: State): Fact[] 
   const recovers = ({ resource, node, at }: Fact) => {
     const plan = plans.findLast(one => one.resource === resource)
     if (node === since.node && since.kind !== 'planned') return plan?.to !== undefined && at > since.at + 3 * second
+    if (plan?.action === 'Stop' && node === plan.node && at < plan.at) return false
     if (!plan) return plans.length === 0 && at >= since.at - second && at <= since.at + minute
     return node !== plan.node || plan.to === undefined || at > since.at + 3 * second
   }

@@ -14,6 +14,7 @@ import {
   lasting,
   namesIn,
   open,
+  overSince,
   quoting,
   say,
   sentence,
@@ -61,7 +62,7 @@ export const operationAccount: Narrator = (period, state, general) => {
       main.action === 'stop' && !isOfProxmox(main) && claim(failedStop, main),
       isRecalled && 'Pacemaker repeats such a record until a cleanup, so it may be an old failure.',
       recoveries.length > 1 && claim(again, ...recoveries.toReversed()),
-      say`${state.first('failure-ignored', { resource }, first.at, last.at + 5 * second)}.`,
+      say`${state.first('failure-ignored', { resource }, first.at, Math.min(last.at + 5 * second, closedAt(period)))}.`,
       claim(`It failed again after the cleanup${timed('at', cleanup)}.`, cleanup),
       alongside(period, state),
       recoveries[0] && claim(`The cluster decided to restart ${namesIn(restarts, 'resource', 3)} too.`, ...restarts),
@@ -229,6 +230,23 @@ function agentMessages(agents: readonly Period[], failures: readonly Fact[], sta
   const logged = agents.flatMap(one => (isThere(one) ? one.facts : [])).filter(isOf)
   const given = failures.filter(({ kind }) => kind !== 'operation-timeout')
   return quoting(lead(logged[0]), [...logged, ...given], one => (given.includes(one) ? resultOf(one).why : one.reason))
+}
+
+/** Explains a resource that the scheduler found on several nodes. One node's log may have its stop, but not the start elsewhere. */
+export const twiceAccount: Narrator = ({ main, end }, state) => {
+  const { resource, host, at, count } = main
+  const cause = state.causeAmong('membership', host, at, Infinity)
+  const halts = ['node-shutdown', 'fenced', 'started', 'boot'] as const
+  const ranApart = cause && !state.first(halts, { node: cause.first.node }, cause.first.at - minute / 6, at)
+  const stop = state.all('operation-done', { resource }, at, end?.at).find(({ action }) => action === 'stop')
+  const isLast = stop && count === '2' && (!end || state.first('node-lost', {}, stop.at, end.at))
+  return {
+    cause,
+    ...(ranApart && { advice: ['Check any shared data for damage, and see that fencing is enabled.'] }),
+    ...(isLast && { end: stop, outcome: [say`${overSince(stop, main)} ${stop}.`] }),
+    ...(isOfFenceDevice(main) && { severity: 'note' }),
+    ...(main.reason && { meaning: ['With multiple-active=block, the cluster leaves that to an administrator.'] }),
+  }
 }
 
 /** Explains a ban whose failure is not in the logs. */

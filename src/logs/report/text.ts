@@ -94,7 +94,9 @@ function nextGravest(answers: readonly Shown[]): Shown[] {
   const mayBeAsked = (one: Shown) =>
     isFault(one) ? !one.ended || /^(?:fencing|reset|resource)$/.test(one.kind) : one.fact?.kind === 'restarted'
   const [latest] = logged.filter(mayBeAsked).sort((a, b) => (b.fact?.order ?? 0) - (a.fact?.order ?? 0))
-  const unmanaged = logged.find(({ ended, fact }) => !ended && fact?.name === 'maintenance-mode')
+  const unmanaged = logged.find(
+    ({ ended, fact }) => !ended && fact?.kind === 'attribute' && fact.name?.startsWith('maintenance'),
+  )
   const wanted = new Set([latest, notable.filter(isReported).find(isFault), unmanaged, ...notable])
   const chosen = [...wanted].filter(one => one && one !== answers[0]).slice(0, mostNext)
   return answers.filter(one => chosen.includes(one))

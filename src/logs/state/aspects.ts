@@ -49,12 +49,16 @@ function recovers({ kind, action, node, program }: Fact, seen: readonly Fact[]):
   if (last?.action === 'promote') return action === 'promote'
   // A resource that runs elsewhere may still be barred from the node of its probe.
   if (last?.action === 'probe') return node === last.node && action !== 'stop'
-  return kind === 'running' ? program === 'status' || node === last?.node : action === 'start' || action === 'promote'
+  // One log may have only the id of the node that another names.
+  const isThere = seen.some(one => one.node === node && one.at >= (last?.at ?? 0) - 2 * second)
+  return kind === 'running' ? program === 'status' || isThere : action === 'start' || action === 'promote'
 }
 
 /** Pacemaker plans all its actions at once, and repeats those of an aborted transition. Proxmox VE decides in rounds. */
-function pauseOfPlan({ resource, action, why, program }: Fact, seen: readonly Fact[]): number {
+function pauseOfPlan({ resource, action, reason, why, program }: Fact, seen: readonly Fact[]): number {
   const isRepeated = seen.some(one => one.resource === resource && one.action === action && one.why === why)
+  if (!isRepeated && program === 'muster' && /definition change|target-role|or ban command/.test(`${reason ?? why}`))
+    return second / 4
   return (isRepeated || program === 'pve-ha-crm' ? 10 : 3) * second
 }
 
@@ -205,6 +209,7 @@ const rules = {
   alone: { bad: ['alone'] },
   plan: {
     bad: ['planned'],
+    good: ['node-joined'],
     when: ({ action, to }) => action !== 'Promote' || to !== undefined,
     pause: pauseOfPlan,
     repair: 'cleared',

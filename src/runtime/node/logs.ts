@@ -14,7 +14,7 @@ export function decisionLog(log: Log): Listener {
       const { work } = signal.transition
       // Until its first quorum, a node may have an outdated CIB.
       if (conditions || work.cib.quorate) {
-        const now = conditionsOf(work)
+        const now = conditionsOf(work, conditions)
         for (const line of conditionLines(conditions, now)) log('decision', line)
         conditions = now
       }

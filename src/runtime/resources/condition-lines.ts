@@ -8,14 +8,14 @@ export interface Conditions {
   readonly switches: ReadonlySet<string>
   /** The resources that have a fail count, for each node that is online. */
   readonly failed: ReadonlyMap<string, ReadonlySet<string>>
-  /** The health attributes that are red, for each node that is online. */
+  /** The health attributes that were red when each node was last online. */
   readonly unhealthy: ReadonlyMap<string, ReadonlySet<string>>
 }
 
 /** Limits the lines of one transition, since the token waits while they are written. */
 const mostLines = 50
 
-export function conditionsOf(work: Work_): Conditions {
+export function conditionsOf(work: Work_, before: Conditions | undefined): Conditions {
   const online = work.hosts.items.filter(host => host.online)
   const names = new Set(online.map(({ name }) => name))
   const entries = work.cib.nodes.items.filter(({ name }) => names.has(name))
@@ -24,7 +24,10 @@ export function conditionsOf(work: Work_): Conditions {
   return {
     switches: new Set(switchesOf(work)),
     failed: new Map(entries.map(({ name, failures }) => [name, new Set(failures.items.map(one => one.name))])),
-    unhealthy: new Map(online.map(host => [host.name, new Set(redOn(host))])),
+    unhealthy: new Map([
+      ...(before?.unhealthy ?? []),
+      ...online.map(host => [host.name, new Set(redOn(host))] as const),
+    ]),
   }
 }
 

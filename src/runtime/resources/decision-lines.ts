@@ -90,12 +90,12 @@ function changeLine(work: Work_, id: number): string | undefined {
 }
 
 function reasonFor(work: Work_, id: number, from: number): string | undefined {
-  const { place, target, removed, failed, active } = resourceAt(work, id)
+  const { place, target, removed, failed, active, device } = resourceAt(work, id)
   const cause = actionsFor(work, id).find(one => changing.includes(one.task) && !one.optional && one.reason)?.reason
   if (cause?.kind === 'NoQuorum') return 'the partition has no quorum'
   const migrates = actionsFor(work, id).some(one => one.task === 'MigrateFrom')
   if (active.size > 1 && place !== null && !failed && !migrates)
-    return `it is active on ${active.items.map(host => hostName(work, host)).join(' and ')}`
+    return `${device ? 'this fence device' : 'it'} is active on ${active.items.map(host => hostName(work, host)).join(' and ')}`
   if (place === from) return failed ? 'it has failed' : cause ? causeText(cause, { work }) : undefined
   if (removed) return 'it is no longer configured'
   if (target === stopped) return 'its target-role is Stopped'
