@@ -67,6 +67,11 @@ const fencingReasons: readonly (readonly [reason: RegExp, clause: string, advice
     "Read boothd's log of that time.",
   ],
   [/cluster does not have quorum/, 'its partition had no quorum, under no-quorum-policy=suicide or fence'],
+  [
+    /left resources active|is thought to be active there/,
+    'it had left without stopping its resources, as a node does during maintenance',
+    'If that was during maintenance, start the cluster on every node before you end it.',
+  ],
   [/termination was requested/, 'its attribute terminate was set, as by `crm node fence`'],
 ]
 

@@ -22,11 +22,10 @@ const endsAll = /^(?:boot|zeros|started|fenced|fence-received|self-reset|watchdo
  */
 export function withDoubleStarts(facts: readonly Fact[]): readonly Fact[] {
   const fencings = facts.filter(({ kind }) => /^fence(?:d|-wanted|-requested)$/.test(kind))
-  const losses = facts.filter(({ kind }) => kind === 'node-lost')
+  const signs = signsOfSurvival(facts)
   const isReal = ({ held, start, loss, end }: Overlap): boolean =>
     (end?.at ?? Infinity) > start.at + skew &&
-    // Only its own loss of the others shows that the old node kept running.
-    losses.some(({ host, at }) => host === held.node && at > held.at && Math.abs(at - loss.at) < minute / 4) &&
+    signs.some(({ host, at }) => host === held.node && at > held.at && Math.abs(at - loss.at) < minute / 4) &&
     // A cluster with fencing starts only fence devices before it has the result.
     !fencings.some(({ at }) => at >= loss.at - skew && at < loss.at + 2 * minute)
   const splits: Overlap[][] = []
@@ -37,6 +36,19 @@ export function withDoubleStarts(facts: readonly Fact[]): readonly Fact[] {
   }
   const behind = groupedBy(splits.flatMap(factsOf), ({ told }) => told)
   return facts.flatMap(one => [one, ...(behind.get(one.told)?.splice(0) ?? [])])
+}
+
+/** Finds the facts by which a host kept its resources: its own loss of other nodes, and a stop of its daemons during maintenance. */
+function signsOfSurvival(facts: readonly Fact[]): Fact[] {
+  const unmanaged = new Set<string>()
+  return facts.filter(({ kind, name, value, node, host, resource, reason = '' }) => {
+    if (kind === 'attribute' && !resource && name?.startsWith('maintenance')) {
+      if (value === 'on' || value === 'true') unmanaged.add(node)
+      else unmanaged.delete(node)
+    }
+    if (kind === 'node-shutdown') return node === host && (unmanaged.has(node) || unmanaged.has('the cluster'))
+    return kind === 'node-lost' || reason.endsWith(' active at shutdown')
+  })
 }
 
 /** Returns the beginning of a split, which names the node that had the most resources, and its end if it has one. */
@@ -63,6 +75,7 @@ function factsOf(overlaps: readonly Overlap[]): Fact[] {
 
 function overlapsIn(facts: readonly Fact[]): Overlap[] {
   const all: Overlap[] = []
+  const found = facts.filter(({ kind }) => kind === 'running' || kind === 'active-twice')
   let lasting: Overlap[] = []
   /** The starts and promotions that are in effect, by action and resource, and then by node. */
   const active = new Map<string, Map<string, Fact>>()
@@ -91,6 +104,13 @@ function overlapsIn(facts: readonly Fact[]): Overlap[] {
     lasting = lasting.filter(one => !one.end)
   }
 
+  /** Resources outlast a restart of the daemons alone, and the probes then find them. */
+  function endedBy({ kind, node, at }: Fact): string[] {
+    const probes = kind === 'started' ? found.filter(one => one.at >= at && one.at < at + minute) : []
+    const kept = new Set(probes.flatMap(one => (one.kind === 'active-twice' || one.node === node ? one.resource : [])))
+    return [...active.keys()].filter(key => !kept.has(key.replace(/^\w+ /, '')))
+  }
+
   for (const fact of facts) {
     const { kind, action, resource, node, host } = fact
     if (kind === 'node-lost' && lasting.length === 0)
@@ -98,7 +118,7 @@ function overlapsIn(facts: readonly Fact[]): Overlap[] {
     if (kind === 'node-lost') apart.set(`${host} ${node}`, fact)
     if (kind === 'node-joined') apart.delete(`${host} ${node}`)
     if (kind === 'gap' || kind === 'dropped') apart.clear()
-    if (endsAll.test(kind)) finish(fact, active.keys())
+    if (endsAll.test(kind)) finish(fact, endedBy(fact))
     if (kind !== 'operation-done' || node !== host || isOfFenceDevice(fact)) continue
     if (action === 'start' || action === 'promote') begin(fact)
     else finish(fact, [`promote ${resource}`, ...(action === 'stop' ? [`start ${resource}`] : [])])

@@ -62,7 +62,7 @@ export const causes: ByAspect<readonly Aspect[]> = {
   card: ['shutdown'],
   remote: ['shutdown'],
   'split-brain': ['replication'],
-  overlap: ['membership'],
+  overlap: ['membership', 'shutdown'],
   replica: ['replication'],
   operation: ['replica'],
   storage: ['replica'],
@@ -74,7 +74,7 @@ export const causes: ByAspect<readonly Aspect[]> = {
 /** What follows from such a period. */
 export const meanings: ByAspect<string> = {
   lock: 'Unless it regains the lock within 60 s, the watchdog resets a node with active HA guests.',
-  overlap: 'Without fencing, the cluster does not wait for a lost node to stop its resources.',
+  overlap: 'Without fencing, the cluster does not wait for an absent node to stop its resources.',
   'active-twice': 'By default the cluster stops it everywhere and starts it on one node.',
   unfencing: 'No resource that needs unfencing starts there.',
   'fence-device': 'A device whose agent fails may be unable to fence.',

@@ -99,6 +99,22 @@ test.each([
     /^n2 was fenced.*\nn1 lost quorum/,
   ],
   [
+    'a node that stops during maintenance keeps its resources',
+    `${started}00:30 n2 maintenance-mode is now on\n00:58 n2 shutting down after the resources have stopped
+    01:00 n1 n2 (node 2) has left\n01:01 n1 maintenance-mode is now off\n${takeover}`,
+    /^db was started on n1 .* still running on n2.*n2 was asked to shut down/,
+  ],
+  [
+    'an equal move is a new one once the resource has come back',
+    `00:00 n1 decided to move db from n1 to n2\n00:03 n1 start of db done\n00:06 n1 decided to move db from n1 to n2`,
+    /move db.*\n.*move db/,
+  ],
+  [
+    'a restart of the daemon alone does not end a double start',
+    `${started + split + takeover}02:00 n2 process start 2 on x\n02:01 n2 db runs here\n02:09 n2 stop of db done`,
+    /^db was started on n1 .* Yes, as of 10:02:09/,
+  ],
+  [
     'a restart ends red health',
     '00:00 n1 #health-disk of n2 is red\n01:00 n2 process start 2 on x',
     /Yes, as of 10:01:00: #health-disk of n2 was reset by a restart/,

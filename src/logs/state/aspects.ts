@@ -209,7 +209,9 @@ const rules = {
   alone: { bad: ['alone'] },
   plan: {
     bad: ['planned'],
-    good: ['node-joined'],
+    good: ['node-joined', 'operation-done'],
+    cures: ({ resource, action }, seen) =>
+      !resource || (action === 'start' && seen.some(one => one.resource === resource && one.to)),
     when: ({ action, to }) => action !== 'Promote' || to !== undefined,
     pause: pauseOfPlan,
     repair: 'cleared',
