@@ -162,6 +162,12 @@ function withImpliedResults(facts: readonly Fact[]): Fact[] {
     const note = (one: Fact): Fact => latest.set(key, one) && one
     if (kind === 'failure-on-record') records.set(key, fact)
     if (kind === 'planned') targets.set(resource, fact.to)
+    // The DC confirms a reload as a start, and then begins the monitors again.
+    const isOfReload =
+      before?.action === 'reload' && /^operation-(?:done start|begun monitor)$/.test(`${kind} ${action}`)
+    const isReload = kind === 'operation-begun' && action === 'reload'
+    if (isReload) note(fact)
+    if (isReload || isOfReload) return []
     // The HA manager of Proxmox VE names the old node if a migration has failed.
     if (kind === 'operation-begun' && action === 'migrate')
       return targets.get(resource) === node ? { ...fact, kind: 'operation-done', action: 'start' } : []

@@ -21,6 +21,11 @@ export function withDaemonLosses(facts: readonly Fact[]): Fact[] {
     const isOfMembership =
       near(3 * second, 'ring', 'contact-lost', 'link-down').length > 0 ||
       near(10 * second, 'node-lost').some(one => isOfNode(one) && !one.name && !subdaemon.test(one.program)) ||
+      // A host that was stalled loses all others at once, and is then to be fenced.
+      near(second, 'node-lost').some(
+        one => one.host === host && one.program === program && !isOfNode(one) && !one.name,
+      ) ||
+      near(10 * second, 'fence-wanted').some(one => one.node === host) ||
       near(10 * minute, 'node-shutdown', 'fence-wanted', 'fence-requested', 'fenced').some(isOfNode)
     if (isOfMembership) return fact
     if (hasDied) return []

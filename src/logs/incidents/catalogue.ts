@@ -62,7 +62,7 @@ export const causes: ByAspect<readonly Aspect[]> = {
   card: ['shutdown'],
   remote: ['shutdown'],
   'split-brain': ['replication'],
-  overlap: ['membership', 'shutdown'],
+  overlap: ['shutdown', 'membership'],
   replica: ['replication'],
   operation: ['replica'],
   storage: ['replica'],

@@ -324,3 +324,21 @@ test('a node that is unclean until it joins, and was never lost, is no definite 
   const log = '00:00 pengine warning: Node beta is unclean!\n00:27 crmd notice: Node beta state is now member'
   expect(await report(log)).toMatch(/^What: +No definite fault/)
 })
+
+test('a reload is no start, though the DC confirms it as one', async () => {
+  const { timeline } = await diagnosed([
+    journal(`00:00 crmd notice: Initiating reload-agent operation db_reload-agent_0 on beta
+    00:01 crmd info: Transition 4 action 7 (db_start_0 on beta) confirmed: ok
+    00:01 crmd notice: Initiating monitor operation db_monitor_1000 on beta
+    01:00 crmd notice: Initiating start operation db_start_0 on beta
+    01:01 crmd info: Transition 5 action 7 (db_start_0 on beta) confirmed: ok`),
+  ])
+  expect(timeline.filter(({ kind }) => kind === 'operation-done').map(({ told }) => told.line)).toEqual([5])
+})
+
+test('a daemon that loses all its peers at once has seen no crash', async () => {
+  const lines = ['lost', 'member'].flatMap(state =>
+    ['beta', 'gamma'].map(node => `00:00 pacemaker-attrd notice: Node ${node} state is now ${state}`),
+  )
+  expect(await report(lines.join('\n'))).toMatch(/^What: .*alpha lost contact with beta and gamma/)
+})

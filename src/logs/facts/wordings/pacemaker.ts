@@ -46,6 +46,10 @@ export const pacemaker: Wordings = {
       'operation-begun',
       /Asking \S+ to execute <resource>_(?<action>(?:start|promote)(?=_)|monitor(?=_[1-9]))_\d+ on <node>/,
     ),
+    line(
+      'operation-begun',
+      /(?:Initiating|Asking) .*? <resource>_(?<action>reload)(?:-agent)?_0 (?:locally )?on <node>/,
+    ),
     // The DC's record of a result on another node.
     line(
       'operation-done',
