@@ -54,7 +54,9 @@ export const narrators: Partial<Record<Aspect, Narrator>> = {
   foreign: ({ node, first, last }, state, { outcome }) => {
     const join = state.all('node-joined', { host: node }, lastTime(last) + second).find(one => one.node !== node)
     const cured = say`Possibly: ${join}${timed('at', join)}, and no such packet is logged after that.`
-    return { outcome: [[cured, ...outcome]], covers: state.near('foreign', first.at, minute) }
+    const without = ['foreign-packets', { host: node }, lastTime(last) + second] as const
+    const covers = state.near('foreign', first.at, minute).filter(one => one.first.reason === first.reason)
+    return { outcome: [[{ ...cured, without }, ...outcome]], covers }
   },
   // The kernel logs links as down while it sets them up.
   card: ({ node, first }, state) =>

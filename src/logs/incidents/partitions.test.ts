@@ -132,3 +132,36 @@ test.each([
 ])('%s', async (_, text, expected) => {
   expect(await told(text)).toMatch(expected)
 })
+
+const wrongKey = 'n1 cannot authenticate the packets from 192.0.2.3: x\n'
+
+test.each([
+  [
+    'a wrong key that is logged again',
+    `00:00 ${wrongKey + healed}30:00 ${wrongKey}`,
+    /cannot authenticate/,
+    /no such packet/,
+  ],
+  [
+    'maintenance that ended just before a loss',
+    '00:00 n1 maintenance of n2 is now on\n00:55 n1 maintenance of n2 is now off\n01:00 n1 n2 (node 2) has left',
+    /^n1 lost contact/,
+    /was in maintenance/,
+  ],
+  [
+    'a clone that recovers on one of two nodes',
+    '00:00 n1 db does not run any more\n00:01 n2 db does not run any more\n00:09 n1 the monitor of db succeeds again',
+    /failed on n2 too/,
+    /Yes/,
+  ],
+  [
+    'a node that has long been away',
+    '00:00 n1 n3 (node 3) has left\n50:00 n1 db is blocked on n1 and n2: it is active on 2 nodes',
+    /^db may be active.*starts db at boot/,
+    /Before that, n1 lost/,
+  ],
+])('nothing false is concluded from %s', async (_, text, expected, wrong) => {
+  const answer = await told(text)
+  expect(answer).toMatch(expected)
+  expect(answer).not.toMatch(wrong)
+})

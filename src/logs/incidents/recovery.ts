@@ -48,7 +48,9 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const isSafe =
     back ?? state.first('fenced', {}, from - minute) ?? state.causeAmong('shutdown', absent, from, 10 * minute)
   const mayRunTwice = since.kind === 'node-lost' && starts.length > 0 && !isSafe
-  const unmanaged = state.current('switched-off', from, Infinity, absent).find(one => one.first.name === 'maintenance')
+  const unmanaged = state
+    .current('switched-off', from, Infinity, absent)
+    .find(one => one.first.name === 'maintenance' && !one.end)
   const end = awaited.length > 0 || stopped || mayRunTwice ? undefined : (starts.at(-1) ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
   const chosen = `The cluster chose ${namesIn(pending, 'to')} for ${namesIn(pending, 'resource', mostNamed)}`
@@ -64,7 +66,7 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
       say`${removed}${timed('at', removed)}.`,
       absent && { ...unless(['node-joined', { node: absent }, from + second], away, since), open: true },
     ],
-    mayRunTwice && claim(unfenced, since),
+    mayRunTwice && unless(['fenced', {}, from - minute], unfenced, since),
     !end && claim(`${absent} was in maintenance, so the cluster does not recover what ran there.`, unmanaged?.first),
   ]
   return { end, outcome, evidence: [...starts, back] }

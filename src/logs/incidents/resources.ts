@@ -235,7 +235,7 @@ function agentMessages(agents: readonly Period[], failures: readonly Fact[], sta
 /** Explains a resource that the scheduler found on several nodes. One node's log may have its stop, but not the start elsewhere. */
 export const twiceAccount: Narrator = ({ main, end }, state) => {
   const { resource, host, at, count } = main
-  const cause = state.causeAmong('membership', host, at, Infinity)
+  const cause = state.current('membership', at, Infinity, host).findLast(one => one.end && one.end.at <= at + skew)
   const halts = ['node-shutdown', 'fenced', 'started', 'boot'] as const
   const ranApart = cause && !state.first(halts, { node: cause.first.node }, cause.first.at - minute / 6, at)
   const stop = state.all('operation-done', { resource }, at, end?.at).find(({ action }) => action === 'stop')

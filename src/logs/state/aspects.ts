@@ -1,4 +1,4 @@
-import { type Fact, type FactKind, minute, second, unnamedProgram } from '../facts/fact.ts'
+import { type Fact, type FactKind, minute, second, skew, unnamedProgram } from '../facts/fact.ts'
 import { complaint, isOfCluster } from '../facts/match.ts'
 import { isOldRecord } from '../facts/records.ts'
 import { isOn, reconnects } from '../facts/storage.ts'
@@ -50,13 +50,15 @@ function recovers({ kind, action, node, program }: Fact, seen: readonly Fact[]):
   // A resource that runs elsewhere may still be barred from the node of its probe.
   if (last?.action === 'probe') return node === last.node && action !== 'stop'
   // One log may have only the id of the node that another names.
-  const isThere = seen.some(one => one.node === node && one.at >= (last?.at ?? 0) - 2 * second)
+  const isSame = (one: Fact) => one === last || (node.startsWith('node ') && one.at >= (last?.at ?? 0) - skew)
+  const isThere = seen.some(one => one.node === node && isSame(one))
   return kind === 'running' ? program === 'status' || isThere : action === 'start' || action === 'promote'
 }
 
 /** Pacemaker plans all its actions at once, and repeats those of an aborted transition. Proxmox VE decides in rounds. */
 function pauseOfPlan({ resource, action, reason, why, program }: Fact, seen: readonly Fact[]): number {
   const isRepeated = seen.some(one => one.resource === resource && one.action === action && one.why === why)
+  // These reasons mark a new command of an operator.
   if (!isRepeated && program === 'muster' && /definition change|target-role|or ban command/.test(`${reason ?? why}`))
     return second / 4
   return (isRepeated || program === 'pve-ha-crm' ? 10 : 3) * second
