@@ -8,8 +8,8 @@ import { type Answer, answerOf } from './incidents/answer.ts'
 import { eventsIn, type LoggedEvent } from './incidents/events.ts'
 import { incidentsIn } from './incidents/incidents.ts'
 import { sentence } from './incidents/sentences.ts'
-import { lastState } from './incidents/summary.ts'
-import { check } from './state/claims.ts'
+import { lastingOutages, lastState } from './incidents/summary.ts'
+import { type Checked, check } from './state/claims.ts'
 import { State } from './state/state.ts'
 import { ringTellers, type Teller } from './tellers.ts'
 import type { Statement } from './told.ts'
@@ -22,6 +22,8 @@ export interface Diagnosis {
   readonly answers: readonly Answer[]
   /** The membership, quorum and resources at the end of the logs. */
   readonly state: readonly Statement[]
+  /** The resources that the logs leave stopped or demoted everywhere, beyond the failed one of the first answer. */
+  readonly outages: readonly Checked[]
   readonly events: readonly LoggedEvent[]
   /** The typed facts behind the answers, by time. */
   readonly timeline: readonly Fact[]
@@ -50,6 +52,7 @@ export function diagnose(tellers: readonly Teller[], present: Present = {}): Dia
   const { incidents, unexplained } = incidentsIn(state)
   const answers = incidents.map(one => answerOf(one, state))
   const hostOf = ({ node, known, logs }: Teller) => logs[0]?.host ?? (known ? ids.get(node) : undefined)
+  const gravest = incidents[0]?.path[0].period
   const advice = answers.flatMap(({ todo }) => todo)
   const causes = incidents
     .flatMap(({ path, parts }) => [...path, ...parts])
@@ -59,6 +62,10 @@ export function diagnose(tellers: readonly Teller[], present: Present = {}): Dia
     tellers: rings.map(one => ({ node: one.node, maybe: one.maybe, known: one.known, host: hostOf(one) })),
     answers,
     state: check(state, lastState(state)),
+    outages: check(
+      state,
+      lastingOutages(state, gravest?.aspect === 'operation' && !gravest.end ? gravest.first.resource : undefined),
+    ),
     events: eventsIn(facts, ids),
     timeline: facts.filter(one => !isMarker(one)).map(({ tail, ...fact }, order) => ({ ...fact, order })),
     causes: distinctBy(causes, ({ text }) => text),

@@ -51,7 +51,7 @@ export const expected: Readonly<Record<string, Expected>> = {
     never: /Over: Yes[^.]*db was started on op3/,
   },
   'failed-start-then-power-loss': {
-    logs: /^What: [^.]*op3 was fenced.* Also: .*start of db on op3 failed(?!.*That ended)/,
+    logs: /^What: [^.]*op3 was fenced.* shows db running on any node.* Also: .*start of db on op3 failed(?!.*That ended)/,
     status: cannotStart,
   },
   'wrong-parameter': {

@@ -1,5 +1,5 @@
 import { some } from '../cib/finding.ts'
-import { contradicted, past, type Trouble, trouble } from './trouble.ts'
+import { about, contradicted, past, type Trouble, trouble } from './trouble.ts'
 import { isDevice, isOnline, type View } from './view.ts'
 
 const linkChecks =
@@ -39,7 +39,8 @@ function splitOf(one: View, other: View, views: readonly View[]): Trouble | unde
   const whole = views.filter(it => isOnline(it, leaderOf(one)) && isOnline(it, leaderOf(other)))
   if (whole.some(it => follows(it, one) && follows(it, other))) return past(split, 'a later output has both online')
   const isBefore = whole.every(it => follows(one, it) || follows(other, it))
-  return isBefore ? split : contradicted(split, 'Another output has both online')
+  if (!isBefore) return contradicted(split, 'Another output has both online')
+  return both ? about('twice', split) : split
 }
 
 /** Outputs without a time are in order only within a file. */

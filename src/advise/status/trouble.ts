@@ -20,12 +20,22 @@ export interface Trouble {
  * - `threshold`: a resource has reached its migration threshold on a node.
  * - `barred`: a failed action keeps a resource off a node.
  * - `no-quorum`: the votes do not suffice.
+ * - `twice`: both sides of a split show a resource as started.
  * - `run`: a task or a manual run of an agent has failed, which says nothing of the present state.
  * - `message`: the same holds for a quoted line of a command's output.
  * - `past`: an earlier output has a fault that a later one no longer shows.
  * - `contradicted`: another output does not show the problem, and which is the later one is not known.
  */
-export type Topic = 'inactive' | 'threshold' | 'barred' | 'no-quorum' | 'run' | 'message' | 'past' | 'contradicted'
+export type Topic =
+  | 'inactive'
+  | 'threshold'
+  | 'barred'
+  | 'no-quorum'
+  | 'twice'
+  | 'run'
+  | 'message'
+  | 'past'
+  | 'contradicted'
 
 /** Whether a problem is over, where its topic decides that. */
 export const outcomes: Readonly<Partial<Record<Topic, string>>> = {

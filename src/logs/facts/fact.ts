@@ -9,6 +9,8 @@ export interface Details {
   /** The node that the fact concerns: the writer of the line, unless the line names another. `node 3` if only its id is known. */
   readonly node: string
   readonly resource?: string
+  /** The number of the clone's instance that a decision is about. */
+  readonly instance?: string
   /** The action of a resource or a fence device: `monitor`, `stop`, `reboot`, … */
   readonly action?: string
   readonly reason?: string

@@ -1,6 +1,6 @@
 import { listed } from '../../report/check-text.ts'
 import { groupedBy } from '../grouped.ts'
-import { type Fact, isOfFenceDevice, minute, skew } from './fact.ts'
+import { type Fact, type FactKind, isOfFenceDevice, minute, skew } from './fact.ts'
 
 /** A resource that was started or promoted while the node that had it was cut off. */
 interface Overlap {
@@ -14,7 +14,17 @@ interface Overlap {
 }
 
 /** After these, nothing is known to run on their node. */
-const endsAll = /^(?:boot|zeros|started|fenced|fence-received|self-reset|watchdog-expired|panic|host-shutdown)$/
+export const endsAll: readonly FactKind[] = [
+  'boot',
+  'zeros',
+  'started',
+  'fenced',
+  'fence-received',
+  'self-reset',
+  'watchdog-expired',
+  'panic',
+  'host-shutdown',
+]
 
 /**
  * Adds the facts about resources that run on both sides of a partition, which no daemon logs until the sides meet again. It takes the
@@ -118,7 +128,7 @@ function overlapsIn(facts: readonly Fact[]): Overlap[] {
     if (kind === 'node-lost') apart.set(`${host} ${node}`, fact)
     if (kind === 'node-joined') apart.delete(`${host} ${node}`)
     if (kind === 'gap' || kind === 'dropped') apart.clear()
-    if (endsAll.test(kind)) finish(fact, endedBy(fact))
+    if (endsAll.includes(kind)) finish(fact, endedBy(fact))
     if (kind !== 'operation-done' || node !== host || isOfFenceDevice(fact)) continue
     if (action === 'start' || action === 'promote') begin(fact)
     else finish(fact, [`promote ${resource}`, ...(action === 'stop' ? [`start ${resource}`] : [])])

@@ -11,7 +11,7 @@ import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
 import { isOfProxmox } from './commands.ts'
 import { ofServices, recoveryOf } from './recovery.ts'
-import { claim, lasting, namesIn, open, say } from './sentences.ts'
+import { claim, lasting, namesIn, open, say, unended } from './sentences.ts'
 
 /** The scheduler reacts to an event within this many milliseconds. */
 const reaction = 10 * second
@@ -43,6 +43,7 @@ export const planAccount: Narrator = (period, state) => {
   // A recovery is decided only after a failure, even if the logs lack it.
   const hasFailed = plan.action === 'Recover' && !cause
   const next = hasFailed ? `Read the log of ${plan.node} for how it, or ${resource} there, failed.` : lookUp
+  const setting = cause?.aspect === 'switched-off' ? cause : undefined
   const stopping = cause?.aspect === 'shutdown' ? jointShutdowns(cause, state).map(({ node }) => node) : []
   return {
     event: claim(describe({ ...plan, why: '' }) + (others && `, and also to ${others}`), plan),
@@ -58,7 +59,11 @@ export const planAccount: Narrator = (period, state) => {
       !cause && !why && [{ ...say`It came right after ${trigger}.`, before: plan }, failbackOf(plan, state)],
     ],
     end,
-    outcome: [...outcome, !plan.to && !end && say`${done}.`, !end && !plan.to && say`Then ${begun}.`],
+    outcome: [
+      ...outcome,
+      ...(end || plan.to ? [] : [say`${done}.`, say`Later, ${setting?.end}.`, say`Then ${begun}.`]),
+      setting && end && unended(setting, `a reset of ${setting.first.name}`),
+    ],
     advice: [
       [
         ban && claim(`For that constraint: ${ban.why}.`, ban),

@@ -79,14 +79,7 @@ function afterSuccess(period: Period, done: Fact, plans: readonly Fact[], state:
   const alive = heard ?? facts.find(one => one.kind === 'fenced' && one.host === node && isOfPeer(one))
   if (!alive) {
     const failure = factOf(period, 'device-failed', 'no-device', 'fence-failed')
-    const recovery = recoveryOf(done, plans, state, node)
-    const survived = state.first('node-lost', { host: node }, period.first.at - minute / 4, done.at)
-    const doubt = `But ${node} kept running after its loss: unless it was then really switched off, or stopped its resources, they ran twice.`
-    const recovered = {
-      event,
-      ...recovery,
-      outcome: [...recovery.outcome, done.by === 'a human' && claim(doubt, survived)],
-    }
+    const recovered = { event, ...recoveryOf(done, plans, state, node) }
     if (!failure || failure.order > done.order) return recovered
     const covers = complaintsDuring(period, state)
     const meaning = [

@@ -70,6 +70,8 @@ function isMinor({ period }: Account): boolean {
 
 /** A fault of a node or resource that lasts comes before the incidents that had ended well before it, and before a single link. */
 function presentFirst(incidents: Incident[]): Incident[] {
+  const split = incidents.find(({ path: [{ onset }], severity }) => severity === 'fault' && onset.topic === 'twice')
+  if (split && incidents[0]?.path[0].period.aspect !== 'overlap') return [...new Set([split, ...incidents])]
   const isGrave = (head: Account) => !isMinor(head) || (head.period.aspect === 'status' && head.onset.resource)
   const index = incidents.findIndex(
     ({ path: [head], severity }) => severity === 'fault' && !(head.end ?? head.period.repair) && isGrave(head),
@@ -112,7 +114,9 @@ function latestFirst(aspect: Aspect, state: State): Period[] {
     (facts.some(({ action, to }) => action === 'stop' || to) ? 4 : 0) +
     (end ? 0 : 2) +
     (planned.has(first.resource) ? 1 : 0)
-  return bursts.flatMap(some => some.sort((a, b) => weight(b) - weight(a)))
+  return bursts.flatMap(some =>
+    some.sort((a, b) => weight(b) - weight(a) || (aspect === 'plan' ? b.facts.length - a.facts.length : 0)),
+  )
 }
 
 /** What healthy clusters have too, such as the wait for quorum after a start, explains no fault. A shutdown does. */

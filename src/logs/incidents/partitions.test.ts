@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest'
-import { answersTo, diagnosed } from '../testing/diagnosed.ts'
+import { answersTo, diagnosed, musterJournal as log } from '../testing/diagnosed.ts'
 
-/** Writes Muster's journal. Each line begins with its minute and second, and its host. */
-const log = text => text.trim().replace(/^ *(\d\d:\d\d) (\w)(\d) /gm, 'Jan 02 10:$1 $2$3 muster[7]: node $3: ')
 const told = async text => (await answersTo(log(text))).join('\n')
 
 const split = `01:00 n1 n2 (node 2) has left\n01:00 n2 n1 (node 1) has left\n`
@@ -164,4 +162,29 @@ test.each([
   const answer = await told(text)
   expect(answer).toMatch(expected)
   expect(answer).not.toMatch(wrong)
+})
+
+test('a takeover after a confirmation is over only if the surviving node had stopped the resource', async () => {
+  const confirmed = '01:10 n1 the operator on n1 confirms that n2 is off\n01:11 n1 start of db done'
+  expect(await told(started + split + confirmed)).toMatch(/In part: db was started on n1.* they ran twice/)
+  expect(await told(`${started + split}01:01 n2 stop of db done\n${confirmed}`)).toMatch(
+    /Yes, as of 10:01:11(?!.*twice)/,
+  )
+})
+
+test('a resource that the statuses of both sides show as started ranks above a fencing', async () => {
+  const status = (own, other) => ({
+    file: own,
+    text: `Current DC: ${own} (version 2.1.5) - partition with quorum\nOnline: [ ${own} ]\nOFFLINE: [ ${other} ]
+db (ocf:heartbeat:pgsql): Started ${own}`,
+  })
+  const statuses = [status('n1', 'n2'), status('n2', 'n1')]
+  const { answers } = await diagnosed([log(`${split}01:10 n1 n2 is fenced`)], { statuses })
+  expect(answers[0].text).toMatch(/both show db as started/)
+})
+
+test('a loss of quorum is no fault on a node that is the next to be stopped', async () => {
+  const stop = '01:00 n1 n2 has asked to shut down\n01:02 n1 n2 (node 2) has left\n01:02 n1 not quorate: 1 of 2 votes\n'
+  expect(await told(stop)).toMatch(/^n1 lost quorum/)
+  expect(await told(`${stop}01:20 n1 n1 has asked to shut down`)).toMatch(/^n1 was asked to shut down/)
 })

@@ -26,6 +26,11 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
   const outcome = [[well, likely, ...unknown], !likely && claim(`But ${met}.`, joined)]
   // A start ends the shutdown before it.
   const isAsked = cause?.aspect === 'shutdown' && (cause.end?.order ?? Infinity) > first.order
+  // The last nodes of a cluster that is stopped one by one lose quorum before their turn.
+  const isLastToStop =
+    cause?.aspect === 'membership' &&
+    state.causeAmong('shutdown', cause.first.node, first.at) &&
+    state.first('node-shutdown', { node }, first.at, Math.min(first.at + minute, end?.at ?? Infinity))
   if (factOf(period, 'quorum-lost')) {
     const device = state.causeAmong('qnetd', node, first.at, 10 * minute)
     const reload = cause ? undefined : state.first('reloaded', { host: node }, first.at - 2 * second, first.at)
@@ -37,7 +42,7 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
       meaning: commands === ofProxmox ? meaning : [],
       reasons: [device !== cause && say`At that time ${device?.first}.`, claim(added, reload)],
       covers: device ? [device] : [],
-      ...(isAsked && !device && { severity: 'note' }),
+      ...((isAsked || isLastToStop) && !device && { severity: 'note' }),
       ...(reload && end && { severity: 'change' }),
     }
   }

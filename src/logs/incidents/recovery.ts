@@ -47,7 +47,18 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const unfenced = `No recognised line shows a fencing: unless ${absent} is down or has stopped its resources, they run twice.`
   const isSafe =
     back ?? state.first('fenced', {}, from - minute) ?? state.causeAmong('shutdown', absent, from, 10 * minute)
-  const mayRunTwice = since.kind === 'node-lost' && starts.length > 0 && !isSafe
+  const own =
+    since.by === 'a human'
+      ? state.all(['node-lost', 'node-joined', 'started'], { host: absent }, -Infinity, from).at(-1)
+      : undefined
+  const isKept = ({ resource }: Fact) =>
+    state.all('operation-done', { resource, node: absent }, -Infinity, from).at(-1)?.action !== 'stop'
+  const survived =
+    own?.kind === 'node-lost' &&
+    state.first('node-lost', { node: absent }, own.at - minute / 4, own.at + minute / 4) &&
+    (starts.length === 0 || starts.some(isKept))
+  const doubt = `But ${absent} kept running after its loss: unless it was then really switched off, or stopped its resources, they ran twice.`
+  const mayRunTwice = survived ? !back : since.kind === 'node-lost' && starts.length > 0 && !isSafe
   const unmanaged = state
     .current('switched-off', from, Infinity, absent)
     .find(one => one.first.name === 'maintenance' && !one.end)
@@ -66,7 +77,7 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
       say`${removed}${timed('at', removed)}.`,
       absent && { ...unless(['node-joined', { node: absent }, from + second], away, since), open: true },
     ],
-    mayRunTwice && unless(['fenced', {}, from - minute], unfenced, since),
+    survived ? claim(doubt, own) : mayRunTwice && unless(['fenced', {}, from - minute], unfenced, since),
     !end && claim(`${absent} was in maintenance, so the cluster does not recover what ran there.`, unmanaged?.first),
   ]
   return { end, outcome, evidence: [...starts, back] }

@@ -76,6 +76,8 @@ export const operationAccount: Narrator = (period, state, general) => {
     ...(stillStopped(period, state) && { end: undefined }),
     outcome: [
       outcomeOf(period, main, end && general.outcome[0], state),
+      end?.kind === 'running' &&
+        say`Then ${state.all('planned', { resource }, end.at, end.at).find(one => one.to && one.order > end.order)}.`,
       !end && say`But ${period.repair}${timed('at', period.repair)}.`,
     ],
     advice: [
@@ -125,7 +127,7 @@ function outcomeOf(period: Period, main: Fact, ended: Claim | undefined, state: 
   const promoted = done.find(({ action, node }) => action === 'promote' && node !== main.node)
   const other = promoted ?? state.first('running', { resource, program: 'status' })
   const partly = say`In part: ${promoted}. No recognised line shows it running on ${last.node} again.`
-  const again = `${resource} ${{ promote: 'promoted again', migration: 'migrated' }[last.action ?? ''] ?? 'running again'}`
+  const again = `${resource} ${{ promote: 'promoted again', migration: 'migrated', stop: 'recovered' }[last.action ?? ''] ?? 'running again'}`
   const awaited = last.action === 'probe' ? `a cleanup, until which ${resource} may be kept off ${last.node}` : again
   return [
     shown && other && claim(`In part: ${describe(other)}, and an instance is still ${shown.reason}.`, other, shown),

@@ -1,9 +1,12 @@
 import { outcomes } from '../../advise/status/trouble.ts'
+import { listed } from '../../report/check-text.ts'
 import { nodeList } from '../facts/describe.ts'
 import { type Fact, type FactKind, minute, namesNodes } from '../facts/fact.ts'
 import { timeSince } from '../facts/records.ts'
 import { isRefusalOfDrbd } from '../facts/storage.ts'
+import { groupedBy } from '../grouped.ts'
 import type { Passage } from '../state/claims.ts'
+import { outagesIn } from '../state/outages.ts'
 import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
 import { claim, clockOf, namesIn, open, quoting, say } from './sentences.ts'
@@ -26,6 +29,19 @@ export function lastState(state: State): Passage {
     ...logged.sort((a, b) => a.order - b.order).map(dated),
     ...switchedOff.map(period => ({ ...dated(period.first), lasting: period })),
   ]
+}
+
+/** Names the resources that are left without a node or a promoted instance, except one of which an answer says so already. */
+export function lastingOutages(state: State, told: string | undefined): Passage {
+  const outages = outagesIn(state).filter(({ resource }) => resource !== told)
+  return [...groupedBy(outages, ({ role }) => role)].map(([role, some]) => {
+    const ends = some.map(({ since }) => since).sort((a, b) => b.order - a.order)
+    const names = listed(
+      some.map(({ resource }) => resource),
+      4,
+    )
+    return claim(`At the end, no recognised line shows ${names} ${role} on any node.`, ...ends)
+  })
 }
 
 /** The next step of a status may begin with a command, whose case must stay. */

@@ -49,7 +49,7 @@ export function reportDiagnosis(diagnosis: Diagnosis, isVerbose: boolean, contex
   const most = isVerbose ? verbose : brief
   const cited = [...timeline.map(({ told }) => told), ...answers.flatMap(({ why }) => why.flatMap(({ told }) => told))]
   const cite = citer([...files, ...cited.map(({ file }) => file)])
-  const [first] = answers
+  const first = answers[0] && { ...answers[0], over: [...answers[0].over, ...diagnosis.outages] }
   const isHealthy = !first || first.severity === 'note'
   const rest = answers.slice(isHealthy ? 0 : 1)
   const next = isHealthy ? [] : nextGravest(answers)
@@ -168,7 +168,12 @@ function answerLines(answer: ReplayedAnswer, cite: Cite, opening = ''): string[]
 }
 
 /** Without a line about the state of a cluster, nothing shows that it was well. */
-function healthLines({ state, timeline }: Diagnosis, answers: Shown[], isPartial: boolean, cite: Cite): string[] {
+function healthLines(
+  { state, outages, timeline }: Diagnosis,
+  answers: Shown[],
+  isPartial: boolean,
+  cite: Cite,
+): string[] {
   const error = timeline.findLast(({ kind }) => kind === 'error')
   const isOff = (one: Shown) => Number(one.fact?.topic === 'inactive')
   const shown = answers
@@ -176,7 +181,7 @@ function healthLines({ state, timeline }: Diagnosis, answers: Shown[], isPartial
     .sort((a, b) => isOff(b) - isOff(a))
     .slice(0, mostNext + 1)
   // A status does not show whether a node or resource was switched off on purpose.
-  const isDoubtful = error || isPartial || shown.some(isOff)
+  const isDoubtful = error || isPartial || outages.length > 0 || shown.some(isOff)
   const isWell = !isDoubtful && (state.length > 0 || answers.some(isReported))
   const isLogged = timeline.some(({ program }) => !/^(?:status|configuration)$/.test(program))
   const where = isPartial ? 'the files that were read' : isLogged ? 'these logs' : 'this output'
@@ -190,7 +195,12 @@ function healthLines({ state, timeline }: Diagnosis, answers: Shown[], isPartial
   const todo = `${advice?.text.replace(/\.?$/, '. ') ?? ''}${isLogged ? addLogs : addToStatus}`
   const cited = (label: string, all: readonly Statement[]) =>
     all.length > 0 ? [labelled(label, `${textOf(all)} ${cite(all.flatMap(({ told }) => told))}`)] : []
-  return [labelled('What', verdict), ...cited('State', state), ...cited('Note', note), labelled('Do', todo)]
+  return [
+    labelled('What', verdict),
+    ...cited('State', [...state, ...outages]),
+    ...cited('Note', note),
+    labelled('Do', todo),
+  ]
 }
 
 /** Counts the answers that the first five lines do not name. */

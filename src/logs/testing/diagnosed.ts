@@ -28,3 +28,8 @@ export async function answersTo(...texts: readonly string[]): Promise<string[]> 
 export function journal(text: string): string {
   return text.trim().replace(/^ *(`?)(\d\d:\d\d) (\S+) /gm, '$1Jan 02 10:$2 alpha $3[7]: ')
 }
+
+/** Writes Muster's journal. Each line begins with its minute and second, and its host, such as `n1`. */
+export function musterJournal(text: string): string {
+  return text.trim().replace(/^ *(\d\d:\d\d) (\w)(\d) /gm, 'Jan 02 10:$1 $2$3 muster[7]: node $3: ')
+}

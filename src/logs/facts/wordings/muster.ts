@@ -3,7 +3,7 @@ import type { Wording, Wordings } from '../fact.ts'
 /** In a pattern, `<node>` and the like stand for a name that is captured as that detail. */
 function line(kind: Wording[0], pattern: RegExp, fixed: Wording[2] = {}): Wording {
   const source = pattern.source
-    .replace('<resource>', String.raw`(?<resource>[\w.-]+)(?::\d+)?`)
+    .replace('<resource>', String.raw`(?<resource>[\w.-]+)(?::(?<instance>\d+))?`)
     .replace(/(?<!\(\?)<(node|by|to|device|action)>/g, String.raw`(?<$1>[\w.-]+)`)
   return [kind, new RegExp(`^${source}$`), fixed]
 }
@@ -30,7 +30,7 @@ export const muster: Wordings = {
       /(?:on <node>, )?the (?<action>monitor) of <resource> (?<reason>found it (?:promoted|running, unpromoted)).*/,
     ),
     line('running', /the monitor of <resource> succeeds again/),
-    line('running', /<resource> runs here(?:, promoted)?/, { name: 'probe' }),
+    line('running', /<resource> runs here(?:, (?<value>promoted))?/, { name: 'probe' }),
     line('cleared', /<resource> does not run here/, { name: 'probe' }),
     line('cleared', /the fail count of <resource> on <node> was cleared/),
     line('attribute', new RegExp(`${setting} is now (?<value>on|off)`), { node: 'the cluster' }),

@@ -10,6 +10,7 @@ export function line(kind: Wording[0], pattern: RegExp, fixed?: Wording[2]): Wor
     .replace(/(?<!\(\?)<resource>/, String.raw`(?<resource>[\w.@-]+?)(?::\d+)?`)
     .replace(/(?<!\(\?)<(node|by|to|device|action)>/g, String.raw`'?(?<$1>\w(?:[\w.-]*\w)?)'?`)
     .replace(/(?<!\(\?)<client>/, String.raw`(?:stonith_admin\.(?=cman))?(?<client>[\w-]+)\S*`)
+    .replace('<instance>', String.raw`(?<resource>[\w.@-]+?)(?::(?<instance>\d+))?`)
     .replace('<failure>', failure)
   return [kind, new RegExp(`^${source}`), fixed ?? {}]
 }

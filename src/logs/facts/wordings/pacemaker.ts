@@ -34,10 +34,10 @@ export const pacemaker: Wordings = {
     ),
     line(
       'running',
-      /Result of (?:monitor|probe) operation for <resource> on <node>: (?:\d \()?(?:ok|OK|master|[Pp]romoted)\)?$/,
+      /Result of (?:monitor|probe) operation for <resource> on <node>: (?:\d \()?(?:ok|OK|(?<value>master|[Pp]romoted))\)?$/,
     ),
-    line('running', /Operation <resource>_monitor_[1-9]\d*: (?:ok|master) \(node=<node>/),
-    line('running', /LRM operation <resource>_monitor_[1-9]\d* \(.*\) (?:ok|master)$/),
+    line('running', /Operation <resource>_monitor_[1-9]\d*: (?:ok|(?<value>master)) \(node=<node>/),
+    line('running', /LRM operation <resource>_monitor_[1-9]\d* \(.*\) (?:ok|(?<value>master))$/),
     line(
       'operation-begun',
       /Initiating (?:\w+ operation|action \d+: \w+) <resource>_(?<action>(?:start|promote)(?=_)|monitor(?=_[1-9]))_\d+ (?:locally )?on <node>/,
@@ -174,7 +174,7 @@ export const pacemaker: Wordings = {
     ),
     line(
       'planned',
-      /(?:Actions: |\* )?(?<action>Stop|Recover|Restart|Promote|Demote) +<resource>\s+\( *(?:\w+ -> \w+ +|[A-Z][a-z]+ +)?<node> *\)(?: +due to (?<reason>.*))?/,
+      /(?:Actions: |\* )?(?<action>Stop|Recover|Restart|Promote|Demote) +<instance>\s+\( *(?:\w+ -> \w+ +|[A-Z][a-z]+ +)?<node> *\)(?: +due to (?<reason>.*))?/,
     ),
     line('input-saved', /Calculated [Tt]ransition \d+.*[ /](?<name>pe-\w+-\d+\.bz2)/),
     line(

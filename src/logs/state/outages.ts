@@ -1,0 +1,60 @@
+import { type Fact, isOfFenceDevice } from '../facts/fact.ts'
+import { endsAll } from '../facts/placements.ts'
+import { pacemaker } from '../facts/wordings/pacemaker.ts'
+import { groupedBy } from '../grouped.ts'
+import type { State } from './state.ts'
+
+/** A resource that no node has in a role at the end of the logs. */
+export interface Outage {
+  readonly resource: string
+  readonly role: 'running' | 'promoted'
+  /** The fact with which its last node gave it up. */
+  readonly since: Fact
+}
+
+/** Finds the outages that last. Each node logs only its own operations, so this needs the logs of all that were not fenced. */
+export function outagesIn(state: State): Outage[] {
+  const managed = state.facts.filter(({ program }) => program === 'muster' || pacemaker.programs.test(program))
+  const logged = new Set(managed.map(({ host }) => host))
+  const named = new Map(
+    state.all(['node-joined', 'planned', 'operation-begun', 'fenced']).map(one => [one.to ?? one.node, one]),
+  )
+  const nodes = new Set([...logged, ...named.keys()])
+  if (nodes.size < 2 || [...named].some(([node, { kind }]) => !logged.has(node) && kind !== 'fenced')) return []
+  const from = state
+    .all('dropped')
+    .findLast(({ name = '' }) => /^(?:any|operation-done|running|planned)$/.test(name))?.at
+  const resets = state.all(endsAll, {}, from)
+  const changes = state.all(['operation-done', 'running', 'planned'], {}, from)
+  return [...groupedBy(changes, ({ resource = '' }) => resource)].flatMap(([resource, own]): Outage | [] => {
+    if (
+      own.some(one => isOfFenceDevice(one) || one.program.startsWith('pve') || one.why === 'it is no longer configured')
+    )
+      return []
+    const history = [...own, ...resets].sort((a, b) => a.order - b.order)
+    // The other instances of a clone may have been started before the logs begin.
+    const stop = lastEnd(history, 'start', own.some(({ instance }) => instance) ? nodes : [])
+    const since = stop ?? (own.at(-1)?.program === 'status' ? undefined : lastEnd(history, 'promote', []))
+    return since ? { resource, role: stop ? 'running' : 'promoted', since } : []
+  })
+}
+
+/** Follows the nodes on which an action is in effect. Returns the fact that ended it on the last of them, unless it took effect again. */
+function lastEnd(history: readonly Fact[], action: 'start' | 'promote', assumed: Iterable<string>): Fact | undefined {
+  const holders = new Set(assumed)
+  const ended = new Set<string>()
+  let end: Fact | undefined
+  for (const fact of history) {
+    const { kind, node, to } = fact
+    if (kind === 'planned') {
+      if (fact.action === 'Migrate' && to) holders.add(to)
+      // A decision shows where the resource was when the logs began.
+      else if (!ended.has(node) && (action === 'start' || fact.action === 'Demote')) holders.add(node)
+    } else if (fact.action === action || (kind === 'running' && (action === 'start' || fact.value))) holders.add(node)
+    else if (!fact.resource || fact.action === 'stop' || (fact.action === 'demote' && action === 'promote')) {
+      ended.add(node)
+      if (holders.delete(node)) end = fact
+    }
+  }
+  return holders.size === 0 ? end : undefined
+}
