@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'd46e1b3208013b382961067666045f127e95c1c8e70bb9f7b6f9ec4cb5504143',
+  hash: '794f4e35815071e5fad4f96288e24ba5399b754f4d62f76f28a11c93468e7e50',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

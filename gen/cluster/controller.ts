@@ -293,6 +293,7 @@ import {
   promotingAfterProbes,
   readySteps,
   runScheduler,
+  startsBesidePromoted,
   stopsSurplusInstance,
   taskOf,
   unabortable,
@@ -318,6 +319,7 @@ import {
 import {
   demotedProbeProtocol,
   fencedOppositeProtocol,
+  keepsPromotedProtocol,
   membersFirstProtocol,
   notifiesOnceProtocol,
   oppositesProtocol,
@@ -2719,7 +2721,13 @@ function computeTransition(x: ControllerWork): void {
   if (x.asked(173, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
     state.partial = x.wrote(174, true)
   }
-  if (x.asked(175, state.steps.values.some(s6 => mayEnablePromotion(s6.deed, cib)))) {
+  if (x.asked(
+    175,
+    state.steps.values.some(
+      s6 => mayEnablePromotion(s6.deed, cib) &&
+        !(state.ringProtocol >= keepsPromotedProtocol && startsBesidePromoted(s6.deed, transition.work))
+    ),
+  )) {
     state.partial = x.wrote(176, true)
   }
   if (x.asked(
@@ -2745,14 +2753,14 @@ function computeTransition(x: ControllerWork): void {
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:294)
+ * (spec/cluster/controller/transition.mu:298)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:296:45').action
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:300:45').action
   if (x.asked(183, job.task === 'start' && has(state.locks, job.name))) {
     state.locks = x.wrote(184, dropKeys(state.locks, setOf<string>([job.name])))
   }
@@ -2771,7 +2779,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:306:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:310:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -2787,17 +2795,17 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:317)
+ * (spec/cluster/controller/transition.mu:321)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:318:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:322:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:320:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:324:59'))
         : false,
   )
   if (x.asked(193, hostOf(step) === null || unreachable)) {
@@ -2809,7 +2817,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:327:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:331:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(196, withBegun(state.index, id, step.deed))
@@ -2869,8 +2877,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:359:52')),
-                'spec/cluster/controller/transition.mu:359:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:363:52')),
+                'spec/cluster/controller/transition.mu:363:9',
               ),
             }),
           }),
@@ -2890,7 +2898,7 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:370 */
+/** spec/cluster/controller/transition.mu:374 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
@@ -2900,7 +2908,7 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:375 */
+/** spec/cluster/controller/transition.mu:379 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
@@ -2913,7 +2921,7 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:383)
+ * (spec/cluster/controller/transition.mu:387)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
@@ -3133,7 +3141,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:273)
+ * (spec/cluster/controller/transition.mu:277)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -3143,16 +3151,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:277 */
+/** spec/cluster/controller/transition.mu:281 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:279:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:283:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:282:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:286:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -3160,7 +3168,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:288)
+ * (spec/cluster/controller/transition.mu:292)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3363,49 +3371,49 @@ const sites: readonly Site[] = [
   /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 7, text: 'partial := true', field: 'partial' },
   /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
   /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 7, text: 'partial := true', field: 'partial' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 8, text: 'exists _, s in steps: mayEnablePromotion(s.command, cib)' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 67, text: 'partial := true', field: 'partial' },
-  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 257, column: 8, text: 'not urgent' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 261, column: 12, text: 'remotes != {}' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 266, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 297, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 297, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'h in remotes' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'route != None' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 305, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 306, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 309, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 323, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 325, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 328, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 335, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 336, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 341, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 74, text: 'partial := true', field: 'partial' },
-  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 347, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 350, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 350, column: 69, text: 'partial := true', field: 'partial' },
-  /* 204 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 354, column: 29, text: 'exposed' },
-  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 354, column: 43, text: 'Some(h) == place()' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 359, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 361, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 362, column: 9, text: 'released := true', field: 'released' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 373, column: 8, text: 'Some(host) == place()' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 373, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 378, column: 8, text: 'Some(host) == place()' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 378, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 386, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 386, column: 42, text: 'partial := true', field: 'partial' },
-  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 387, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 216 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 389, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 391, column: 9, text: 'partial := true', field: 'partial' },
+  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 8, text: 'exists _, s in steps: mayEnablePromotion(s.command, cib) and not (ringProtocol >= keepsPromotedProtocol and startsBesidePromoted(s.command, transition.work))' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 7, text: 'partial := true', field: 'partial' },
+  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 258, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 261, column: 8, text: 'not urgent' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 264, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 12, text: 'remotes != {}' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 301, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 301, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 304, column: 8, text: 'h in remotes' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 307, column: 8, text: 'route != None' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 307, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 309, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 190 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 313, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 314, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 315, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 327, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 332, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 339, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 345, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 345, column: 74, text: 'partial := true', field: 'partial' },
+  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 351, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 354, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 354, column: 69, text: 'partial := true', field: 'partial' },
+  /* 204 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 358, column: 29, text: 'exposed' },
+  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 358, column: 43, text: 'Some(h) == place()' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 363, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 365, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 366, column: 9, text: 'released := true', field: 'released' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 377, column: 8, text: 'Some(host) == place()' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 377, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 382, column: 8, text: 'Some(host) == place()' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 382, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 390, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 390, column: 42, text: 'partial := true', field: 'partial' },
+  /* 215 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 391, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 216 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 393, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 395, column: 9, text: 'partial := true', field: 'partial' },
   /* 218 */ { kind: 'assign', file, line: 193, column: 26, text: 'inherited := probes', field: 'inherited' },
   /* 219 */ { kind: 'assign', file, line: 194, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
   /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
@@ -3641,7 +3649,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'f1490f0df0973b08187827f804f519ced020675808c0520f3feb932af6a5c079',
+  hash: '5a0e3cb11d57824cd4fe7624e5adf6a2dd8c1d80c9a8166fd2134a0c8afce6c1',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

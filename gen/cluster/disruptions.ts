@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'fbcfd5a504570f695aa723e30928191d328f31444a4ace7985a53bc1fd7a882c',
+  hash: '76097814a4e5ae88cabe85185b74b111cae0ea091498af4cccb467476f9a8369',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'a66c6287f91008a298f1a62d878af12bb6ffc5d4dfd5f168610b501e5d26f37b',
+  hash: 'afd9afd4e645f0fd2ad0d82dc405b9587f1b63cd42928cd07eec257f04763c73',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '35730ee15c081b93fa4652dfec69a956340c99b428d6da814430cdab5bf21a0e',
+  hash: 'bc2244b27105b0e4b06fbfd36c4f4bd3745ac31281bd70874b946f5fbb94562a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '2190b81d8697b7588e86586181a8f8be037052cb08ac331d35f77693cc275e86',
+  hash: 'f3d90a532b87c31e89446799d53e3b1329f51baad7b3219ae0272ac258e662c8',
   config: settings.fields,
   phases: [],
   state: rules.state,

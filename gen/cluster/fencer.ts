@@ -959,7 +959,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '5a0245e9e59e81548c0e9c94a240f3a5be9176a8dda36fb641e36d3752da3f19',
+  hash: '9cbadf2cdcb135b9c6f94ac74902dcd6ec0a40a170c68a35d230f11b9c54e3f7',
   config: settings.fields,
   phases: [],
   state: rules.state,

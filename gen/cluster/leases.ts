@@ -401,7 +401,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '8ca1fc95a61b2b6974bdc783337e699cecd52c2cf559350d6301fd4b34bc9438',
+  hash: '5344aff0f9d85e1dc2bafbc9160891ce98c397f574af5f94b37c0cb30e943c59',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'c4c26797c1d1364cb75e97307985e3e384f5a53249048f0005e003331f5eefae',
+  hash: '748e19d4c615f1c79feae5e9bb6170e0ac86f9a62903ec6a3f8bbd7998ed736b',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '8f0d1381622e317aa4bb255773157b0a5de80d805f9aba3c4d8142c1c1194ad6',
+  hash: '9ae64b2972adfd7420ffc8f96fc6c2ee5e2eaaa9bd3dba5fd51d84940ca71774',
   config: settings.fields,
   phases: [],
   state: rules.state,

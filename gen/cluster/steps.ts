@@ -54,6 +54,7 @@ import {
   topOf,
 } from '../policy/state.ts'
 import { operationOptions } from '../policy/unpack/failures.ts'
+import { promotedMax } from '../policy/unpack/resources.ts'
 import { durationValue } from '../policy/values.ts'
 
 /**
@@ -64,7 +65,7 @@ import { durationValue } from '../policy/values.ts'
 const file = 'spec/cluster/steps.mu'
 const { itemAt, round, valueAt } = partialOps(file)
 
-/** The action of a step. `host` is a node's index in the CIB. (spec/cluster/steps.mu:14) */
+/** The action of a step. `host` is a node's index in the CIB. (spec/cluster/steps.mu:15) */
 export type Deed =
   | Rec & { readonly kind: 'Passes' }
   | Rec & { readonly kind: 'Runs'; readonly host: number; readonly job: Job }
@@ -76,7 +77,7 @@ export type Deed =
 
 /**
  * `action` is the action's index in the transition, or -1 for a probe that the controller added. `after` holds the ids of the steps
- * that must finish first. (spec/cluster/steps.mu:32)
+ * that must finish first. (spec/cluster/steps.mu:33)
  */
 export type Step = Rec & {
   readonly deed: Deed
@@ -85,7 +86,7 @@ export type Step = Rec & {
   readonly begun: boolean
 }
 
-/** Identifies an action independently of its index. (spec/cluster/steps.mu:66) */
+/** Identifies an action independently of its index. (spec/cluster/steps.mu:67) */
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
@@ -156,12 +157,12 @@ const Job$ = maker<Job>(
 /** The default timeout of an operation, in milliseconds. */
 export const defaultOperationTimeout: number = 20000
 
-/** spec/cluster/steps.mu:34 */
+/** spec/cluster/steps.mu:35 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
   return stepsIn(runScheduler(cib))
 }
 
-/** Runs the scheduler. (spec/cluster/steps.mu:37) */
+/** Runs the scheduler. (spec/cluster/steps.mu:38) */
 export function runScheduler(cib: Cib): Transition {
   return memoised(
     'cluster/steps.runScheduler',
@@ -172,7 +173,7 @@ export function runScheduler(cib: Cib): Transition {
   )
 }
 
-/** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:40) */
+/** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:41) */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
   const never2 = unrunnableActions(transition)
   return mapOf<number, Step>(
@@ -180,7 +181,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
       s => [
         s.action,
         Step$({
-          deed: stepCommandOf(transition.work, itemAt(transition.work.actions, s.action, '44:47')),
+          deed: stepCommandOf(transition.work, itemAt(transition.work.actions, s.action, '45:47')),
           action: s.action,
           after: toSet(s.inputs),
           begun: false,
@@ -192,7 +193,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
 
 /**
  * The actions that wait, directly or indirectly, for an action that is not in the graph.
- * (spec/cluster/steps.mu:55)
+ * (spec/cluster/steps.mu:56)
  */
 export function unrunnableActions(transition: Transition): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
@@ -201,7 +202,7 @@ export function unrunnableActions(transition: Transition): SortedSet<number> {
   )
   const limit = size(transition.synapses)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '58:3')
+    round(turn, limit, '59:3')
     all = union(all, more)
     more = setOf<number>(
       transition.synapses.items.filter(s2 => !has(all, s2.action) && s2.inputs.items.some(a => has(all, a))).map(
@@ -214,32 +215,32 @@ export function unrunnableActions(transition: Transition): SortedSet<number> {
 
 /**
  * The steps renumbered in the order of their `Identity`, so that execution does not depend on the order in which the scheduler created
- * the actions. (spec/cluster/steps.mu:70)
+ * the actions. (spec/cluster/steps.mu:71)
  */
 export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
   const steps = stepsIn(transition)
   const order = new List<number>(
-    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '72:70'))]),
+    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '73:70'))]),
   )
-  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '73:19'), i] as const))
+  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '74:19'), i] as const))
   return mapOf<number, Step>(
     pairs(steps).map(
       ([a2, s]) => [
-        valueAt(numbers, a2, '74:12'),
+        valueAt(numbers, a2, '75:12'),
         alter(s, {
-          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '74:42'))),
+          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '75:42'))),
         }),
       ] as const
     ),
   )
 }
 
-/** spec/cluster/steps.mu:77 */
+/** spec/cluster/steps.mu:78 */
 export function identityOf(work: Work_, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
-    name: itemAt(work.resources, r, '79:20').name,
-    number: itemAt(work.resources, r, '79:52').number,
+    name: itemAt(work.resources, r, '80:20').name,
+    number: itemAt(work.resources, r, '80:52').number,
     key: action.key,
     host: action.host,
   })
@@ -249,21 +250,21 @@ export function identityOf(work: Work_, action: Action): Identity {
 /**
  * The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
  * still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
- * (spec/cluster/steps.mu:85)
+ * (spec/cluster/steps.mu:86)
  */
 export function unabortable(steps: SortedMap<number, Step>, work: Work_): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(
       ([id, s]) => id >= 0 &&
         (same(s.deed, Passes$({ kind: 'Passes' })) || taskOf(s) === 'notify') &&
-        itemAt(work.actions, s.action, '91:11').priority === infinity
+        itemAt(work.actions, s.action, '92:11').priority === infinity
     ).map(([id, s]) => id),
   )
 }
 
 /**
  * The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
- * (spec/cluster/steps.mu:95)
+ * (spec/cluster/steps.mu:96)
  */
 export function withHostsRemapped(
   steps: SortedMap<number, Step>,
@@ -276,7 +277,7 @@ export function withHostsRemapped(
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '99:59'), job }) }))
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '100:59'), job }) }))
           break matched
         }
       }
@@ -288,7 +289,7 @@ export function withHostsRemapped(
   return kept
 }
 
-/** spec/cluster/steps.mu:105 */
+/** spec/cluster/steps.mu:106 */
 export function hostOf(step: Step): number | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -302,7 +303,7 @@ export function hostOf(step: Step): number | null {
   return null
 }
 
-/** spec/cluster/steps.mu:110 */
+/** spec/cluster/steps.mu:111 */
 export function taskOf(step: Step): string {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -312,7 +313,7 @@ export function taskOf(step: Step): string {
   return ''
 }
 
-/** spec/cluster/steps.mu:114 */
+/** spec/cluster/steps.mu:115 */
 export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
@@ -320,7 +321,7 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
 /**
  * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
  * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
- * (spec/cluster/steps.mu:118)
+ * (spec/cluster/steps.mu:119)
  */
 export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return mapValues(
@@ -342,7 +343,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
   )
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:128) */
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:129) */
 export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -356,29 +357,29 @@ export function probedResource(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:134) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:135) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '137:3')
+    round(turn, limit, '138:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
   return all
 }
 
-/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:145) */
+/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:146) */
 export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '148:3')
+    round(turn, limit, '149:3')
     let before2: SortedSet<number> = emptySet<number>()
     for (const id of more.items) {
-      before2 = union(before2, valueAt(steps, id, '150:41').after)
+      before2 = union(before2, valueAt(steps, id, '151:41').after)
     }
     more = only(without(before2, all), id2 => has(steps, id2))
     all = union(all, more)
@@ -388,7 +389,7 @@ export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet
 
 /**
  * The steps `some` and all that they wait for, followed by the notifications that report their completion.
- * (spec/cluster/steps.mu:158)
+ * (spec/cluster/steps.mu:159)
  */
 export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
   const kept = withPredecessors(steps, some)
@@ -396,7 +397,7 @@ export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<num
   return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
 }
 
-/** spec/cluster/steps.mu:163 */
+/** spec/cluster/steps.mu:164 */
 export function isPseudoOrPostNotification(step: Step): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -411,7 +412,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`, and under `demote` if `demoting` is set. The
  * scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
- * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:174)
+ * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:175)
  */
 export function withoutDoubtfulStarts(
   steps: SortedMap<number, Step>,
@@ -444,7 +445,7 @@ export function withoutDoubtfulStarts(
   )
 }
 
-/** spec/cluster/steps.mu:196 */
+/** spec/cluster/steps.mu:197 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
@@ -452,7 +453,7 @@ export function isDoubtful(outcomes: List<Outcome>): boolean {
 /**
  * The steps that clear existing fail counts, and can begin at once. The scheduler still places resources by those counts, so its graph may
  * stop a resource that the next one would leave alone. These steps therefore run first, and the rest of the graph is discarded.
- * (spec/cluster/steps.mu:200)
+ * (spec/cluster/steps.mu:201)
  */
 export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return keepPairs(
@@ -462,14 +463,14 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
       it =>
         it.kind === 'Forgives'
           ? size(s.after) === 0 &&
-              isOnline(itemAt(cib.nodes, it.host, '206:36')) &&
-              itemAt(cib.nodes, it.host, '206:66').failures.items.some(f => f.name === it.name)
+              isOnline(itemAt(cib.nodes, it.host, '207:36')) &&
+              itemAt(cib.nodes, it.host, '207:66').failures.items.some(f => f.name === it.name)
           : false,
     ),
   )
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:212) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:213) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -493,7 +494,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:222)
+ * (spec/cluster/steps.mu:223)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -514,7 +515,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:236)
+ * find a resource to stop. (spec/cluster/steps.mu:237)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -528,7 +529,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:244 */
+/** spec/cluster/steps.mu:245 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -543,19 +544,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '255:56').name,
+    name: itemAt(work.resources, r, '256:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '256:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '257:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '257:54').name,
+    name: itemAt(work.resources, r, '258:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:266) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:267) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -568,10 +569,10 @@ export function agentActionOf(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:281 */
+/** spec/cluster/steps.mu:282 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '282:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '283:15')
+  const resource = itemAt(work.resources, r, '283:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '284:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -589,7 +590,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:300)
+ * (spec/cluster/steps.mu:301)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
@@ -609,18 +610,18 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:311)
+ * (spec/cluster/steps.mu:312)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
   return transition.synapses.items.some(
-    s => itemAt(work.actions, s.action, '315:7').task === 'Stop' &&
+    s => itemAt(work.actions, s.action, '316:7').task === 'Stop' &&
       given(
-        itemAt(work.actions, s.action, '316:19').resource,
+        itemAt(work.actions, s.action, '317:19').resource,
         it =>
           it !== null
-            ? itemAt(work.resources, it, '317:22').removed &&
-                itemAt(work.resources, topOf(work, it), '317:52').promotable
+            ? itemAt(work.resources, it, '318:22').removed &&
+                itemAt(work.resources, topOf(work, it), '318:52').promotable
             : false,
       )
   )
@@ -629,26 +630,53 @@ export function stopsSurplusInstance(transition: Transition): boolean {
 /**
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
- * (spec/cluster/steps.mu:324)
+ * (spec/cluster/steps.mu:325)
  */
 export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    return isProbe(job) && itemAt(cib.nodes, h, '325:60').promotions.items.some(score => score.name === job.name)
+    return isProbe(job) && itemAt(cib.nodes, h, '326:60').promotions.items.some(score => score.name === job.name)
   }
   return false
 }
 
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
- * (spec/cluster/steps.mu:330)
+ * (spec/cluster/steps.mu:331)
  */
 export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
     (command.kind === 'Runs' && (command.job.task === 'start' &&
-      itemAt(cib.nodes, command.host, '334:29').promotions.items.some(score => score.name === command.job.name))
-      ? outcomesOf(nodeHistoryOf(itemAt(cib.nodes, command.host, '335:46')), command.job).items.some(
+      itemAt(cib.nodes, command.host, '335:29').promotions.items.some(score => score.name === command.job.name))
+      ? outcomesOf(nodeHistoryOf(itemAt(cib.nodes, command.host, '336:46')), command.job).items.some(
           o => isActionEntry(o) && showsFailure(o)
         )
       : false)
+}
+
+/**
+ * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
+ * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
+ * (spec/cluster/steps.mu:342)
+ */
+export function startsBesidePromoted(command: Deed, work: Work_): boolean {
+  if (command.kind === 'Runs') {
+    const { job } = command
+    if (job.task === 'start') {
+      return isFullyPromoted(work, job.name)
+    }
+  }
+  {
+    return false
+  }
+}
+
+/** spec/cluster/steps.mu:347 */
+export function isFullyPromoted(work: Work_, name2: string): boolean {
+  const chosen = setOf<number>(
+    indices(work.resources).items.filter(
+      r => itemAt(work.resources, r, '351:11').name === name2 && itemAt(work.resources, r, '351:46').next === promoted
+    ),
+  )
+  return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))
 }

@@ -51,6 +51,7 @@ import {
   mayEnablePromotion,
   necessaryFor,
   revealsPromotionScore,
+  startsBesidePromoted,
   stepsIn,
 } from '../cluster/steps.ts'
 import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
@@ -81,20 +82,20 @@ const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
  * The steps of a transition. A plan depends on the CIB alone, so it can be cached. The plan of a quiescent cluster has no steps.
- * (spec/survival/reaction.mu:20)
+ * (spec/survival/reaction.mu:21)
  */
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
-/** A resource on a node. (spec/survival/reaction.mu:23) */
+/** A resource on a node. (spec/survival/reaction.mu:24) */
 export type Copy = Rec & { readonly name: string; readonly host: number }
 
-/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:26) */
+/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:27) */
 export type Request = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
  * `failed` the defects that made an operation fail. `reloadsDue` lists the resources that migrated instead of reloading.
- * (spec/survival/reaction.mu:30)
+ * (spec/survival/reaction.mu:31)
  */
 export type Round = Rec & {
   readonly at: Situation
@@ -152,7 +153,7 @@ const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const defaultPromotionScore: number = 5
 
-/** spec/survival/reaction.mu:38 */
+/** spec/survival/reaction.mu:39 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
   const steps = mapValues(executableSteps(transition), (s, id) => withGuestFencing(transition.work, id, s))
@@ -162,7 +163,7 @@ export function planOf(cib: Cib): Plan {
 
 /**
  * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
- * Those are omitted. (spec/survival/reaction.mu:47)
+ * Those are omitted. (spec/survival/reaction.mu:48)
  */
 export function executableSteps(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -170,7 +171,7 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
   let left: SortedMap<number, Step> = dropKeys(all, stuck)
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0; turn++) {
-    round(turn, 100000, '52:3')
+    round(turn, 100000, '53:3')
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
@@ -179,16 +180,16 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
 
 /**
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
- * changed to record that. (spec/survival/reaction.mu:61)
+ * changed to record that. (spec/survival/reaction.mu:62)
  */
 export function withGuestFencing(work: Work_, id: number, step: Step): Step {
-  const action = itemAt(work.actions, id, '62:16')
+  const action = itemAt(work.actions, id, '63:16')
   return action.task === 'Fence' && action.pseudo
     ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:68) */
+/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:69) */
 export function changesState(action: Deed): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
@@ -200,7 +201,7 @@ export function changesState(action: Deed): boolean {
 
 /**
  * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
- * (spec/survival/reaction.mu:75)
+ * (spec/survival/reaction.mu:76)
  */
 export function maxTransitions(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
@@ -208,7 +209,7 @@ export function maxTransitions(cib: Cib): number {
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:79)
+ * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:80)
  */
 export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let result: Round = Round$({
@@ -222,9 +223,9 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
   let stuck: SortedSet<number> = emptySet<number>()
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0 && size(result.failed) === 0; turn++) {
-    round(turn, 100000, '84:3')
+    round(turn, 100000, '85:3')
     for (const id of ready.items) {
-      const action = valueAt(left, id, '86:13').deed
+      const action = valueAt(left, id, '87:13').deed
       matched: {
         if (action.kind === 'Fences') {
           const { host: h, action: fenceAction } = action
@@ -253,7 +254,7 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
 /**
  * The part of a plan that the controller executes before it runs the scheduler again: the clearing of fail counts, or else the probes that
  * make promotion scores count, if the plan does more than start resources (see `cluster/probes-first`).
- * (spec/survival/reaction.mu:105)
+ * (spec/survival/reaction.mu:106)
  */
 export function firstPartOf(plan: Plan, cib: Cib): Plan {
   const clearings = clearingsIn(plan.steps, cib)
@@ -272,7 +273,7 @@ export function firstPartOf(plan: Plan, cib: Cib): Plan {
 /**
  * Whether the controller computes another transition after this one without a further event, as `cluster/controller/transition` does.
  * It does not if all went as planned. The scheduler may then still have actions, which wait for the next event.
- * (spec/survival/reaction.mu:115)
+ * (spec/survival/reaction.mu:116)
  */
 export function causesTransition(before2: Cib, result: Round): boolean {
   const cib = result.at.cib
@@ -291,18 +292,19 @@ export function causesTransition(before2: Cib, result: Round): boolean {
             ) ||
             among<string>(action.job.task, 'stop', 'demote') && size(oppositesIn(cib)) !== 0 ||
             action.job.type === 'remote' ||
-            mayEnablePromotion(action, before2)
+            revealsPromotionScore(action, before2) ||
+            mayEnablePromotion(action, before2) && !startsBesidePromoted(action, schedule(before2).work)
         : action.kind === 'Ends' ? false : true
     )
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:139) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:141) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:145) */
+/** Executes one action, and records its result. (spec/survival/reaction.mu:147) */
 export function applyAction(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
@@ -351,7 +353,7 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:183)
+ * (spec/survival/reaction.mu:185)
  */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
@@ -359,7 +361,7 @@ export function taskOf(job: Job): string {
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:186)
+ * (spec/survival/reaction.mu:188)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -389,30 +391,30 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:204) */
+/** A node's operation history. (spec/survival/reaction.mu:206) */
 export function historyAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '204:74'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '206:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:207) */
+/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:209) */
 export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:211)
+ * (spec/survival/reaction.mu:213)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '212:14')
+  const node = itemAt(cluster2.cib.nodes, h, '214:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '213:3',
+        '215:3',
       ),
     }),
   })
@@ -421,7 +423,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:219)
+ * anonymous clones too. (spec/survival/reaction.mu:221)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -435,29 +437,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:229)
+ * (spec/survival/reaction.mu:231)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '231:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '233:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '233:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '235:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '237:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '239:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:241 */
+/** spec/survival/reaction.mu:243 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -466,11 +468,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '243:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '245:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '242:3',
+        '244:3',
       ),
     }),
   })
@@ -479,7 +481,7 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:250)
+ * (spec/survival/reaction.mu:252)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
@@ -507,7 +509,7 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
-/** spec/survival/reaction.mu:266 */
+/** spec/survival/reaction.mu:268 */
 export function isReloadDue(history: History): boolean {
   return history.changedSinceStart === 'Reloadable' ||
     history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')
@@ -515,7 +517,7 @@ export function isReloadDue(history: History): boolean {
 
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:271)
+ * (spec/survival/reaction.mu:273)
  */
 export function keepingReload(own: Own, job: Job): Own {
   const history = historyOf(own, job)
@@ -525,11 +527,11 @@ export function keepingReload(own: Own, job: Job): Own {
   return withReloadDue(own, job)
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:280) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:282) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '282:16')
+    const node = itemAt(cluster2.cib.nodes, h, '284:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -537,7 +539,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '284:7',
+            '286:7',
           ),
         }),
       })
@@ -548,7 +550,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:290)
+ * (spec/survival/reaction.mu:292)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -557,9 +559,9 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '291:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '293:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '293:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '295:14').promotions.items.filter(
               p => p.name !== job.name ||
                 p.number !== job.number ||
                 p.score < 0 ||
@@ -567,7 +569,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
             ),
           ),
         }),
-        '291:3',
+        '293:3',
       ),
     }),
   })
@@ -577,7 +579,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:302)
+ * (spec/survival/reaction.mu:304)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -588,13 +590,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '305:14',
+      '307:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '307:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '309:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '308:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '310:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -602,13 +604,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '309:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '311:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '310:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '312:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '309:7',
+            '311:7',
           ),
         }),
       })
@@ -620,7 +622,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:319)
+ * (spec/survival/reaction.mu:321)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
@@ -636,11 +638,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '326:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '328:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:330 */
+/** spec/survival/reaction.mu:332 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

@@ -5,6 +5,7 @@ use cluster/outcomes: Job, isActionEntry, isProbe, mayRun, nodeHistoryOf, outcom
 use cluster/peers: isOnline
 use policy/cib: Cib, OpHistoryEntry
 use policy/unpack/failures: operationOptions
+use policy/unpack/resources: promotedMax
 use policy/scheduler: Transition, schedule
 use policy/scores: infinity
 use policy/state: Action, ActionKey, Resource, Task, SchedulerState, promoted, stopped, topOf
@@ -335,3 +336,19 @@ fn mayEnablePromotion(command: StepCommand, cib: Cib): bool =
         exists o in outcomesOf(nodeHistoryOf(cib.nodes[h]), job): isActionEntry(o) and showsFailure(o)
       _ => false
     }
+
+/// Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
+/// then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
+fn startsBesidePromoted(command: StepCommand, work: SchedulerState): bool = match command {
+  RunOperation(_, job) where job.task == "start" => isFullyPromoted(work, job.name)
+  _ => false
+}
+
+fn isFullyPromoted(work: SchedulerState, name: text): bool {
+  let chosen = {
+    r
+    for r in indices(work.resources)
+    where work.resources[r].name == name and work.resources[r].nextRole == promoted
+  }
+  return exists r in chosen: size(chosen) >= promotedMax(work, topOf(work, r))
+}

@@ -5,7 +5,8 @@ use cluster/outcomes: historyOf, isActionEntry, withReloadDue, AgentResult, Job,
   withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
 use cluster/probes-first: onlyStarts, urgentAmong
-use cluster/steps: StepCommand, Step, clearingsIn, mayEnablePromotion, necessaryFor, revealsPromotionScore, stepsIn
+use cluster/steps: StepCommand, Step, clearingsIn, mayEnablePromotion, necessaryFor, revealsPromotionScore,
+  startsBesidePromoted, stepsIn
 use policy/cib: Cib, History, Promotion
 use policy/constraints/unowned: oppositesIn
 use policy/scheduler: Transition, schedule
@@ -129,7 +130,8 @@ fn causesTransition(before: Cib, result: TransitionResult): bool {
             )
               or job.task in { "stop", "demote" } and oppositesIn(cib) != []
               or job.type == "remote"
-              or mayEnablePromotion(action, before)
+              or revealsPromotionScore(action, before)
+              or mayEnablePromotion(action, before) and not startsBesidePromoted(action, schedule(before).work)
           CancelOperation(_, _) => false
           _ => true
         }

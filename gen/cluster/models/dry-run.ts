@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'e08da960f4f1a15f9cbebc339441d5b2257c17e071837aaeb1360571b13bc6b9',
+  hash: '52759a5827dee4f78d8721a51582a58a8c3cb859ccf7448aca652b2824b65034',
   config: settings.fields,
   phases: [],
   state: rules.state,

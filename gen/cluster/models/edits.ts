@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '9a6ae96abb3ba4c52e97df33d7da6f8ccfc99c83a0e1a10d6f86cc8811109cbd',
+  hash: 'd1701ed80418e9655a9a10349cd020e614e9d8b7296162fd0d69df7f84bd8594',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '641a6177da95a7781488ee0fe77c1e085031b78bf0663c0924570275ec00b8fb',
+  hash: '71076024211f2bf5fd9f92ddb742dab8efe8479cd517a9b48ed5998671cb4284',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'e0516644b323bbc05895c6cd0a32d2bce02147062d507b8e4d86185d8824c25c',
+  hash: '7e5521b66797119b79a7485cfd127d736c42edc4a28fda6d9ad552867c09e3c0',
   config: settings.fields,
   phases: [],
   state: rules.state,

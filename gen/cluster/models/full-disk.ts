@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '102ba395453adbff154da7026ccfd9321fe03bbbeb02572cff28f04db73d25a6',
+  hash: 'b8ff118754a81bf9b9db878fae3789d90a215167df659d7448690c85d74c8ef5',
   config: settings.fields,
   phases: [],
   state: rules.state,

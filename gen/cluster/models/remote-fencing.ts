@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'ca37cbe8147136ba09f9f33fd015049baf7f352d467b697be3c311093d9c6c47',
+  hash: '8bb41cfe30ddb0f5d10a698da2aa080647f2df9112031c82418cf7994e94922b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'de5e836a8209ca39a22ea51a2da840a07df1cf9d8462662e26871f9df9a7f5a1',
+  hash: 'b7c98d7cae6868fe664638a9f0108f81ae3711261a7f31563d207dc79f4ce93f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -37,19 +37,19 @@ import {
   type Run,
   RunShape,
 } from '../../cluster/messages.ts'
-import { set, sized, value } from '../../cluster/models/cibs.ts'
+import { promotable, set, sized, value } from '../../cluster/models/cibs.ts'
 import { labelIn } from '../../cluster/models/world.ts'
 import { type Ending, type Job, JobShape, isAdoptingProbe, isProbe, valueOne } from '../../cluster/outcomes.ts'
-import type { Constraint, Location, Order, ResourceEntry, Ticket } from '../../policy/cib.ts'
+import type { Constraint, Location, Operation, Order, ResourceEntry, Ticket } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
 import type { Rule, Value } from '../../policy/values.ts'
 
 /**
- * Checks that the controller comes to rest, and places resources only by what it knows, with several resources whose agents never fail.
+ * Checks that the controller comes to rest, and places resources only by what it knows, with several resources whose agents end at once.
  */
 
 const file = 'spec/cluster/models/settling.mu'
-const { itemAt, replaceAt } = partialOps(file)
+const { int, itemAt, replaceAt } = partialOps(file)
 
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
 const Ordered$ = maker<Constraint>('kind', '_1')
@@ -68,7 +68,7 @@ const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/settling.mu:75 */
+/** spec/cluster/models/settling.mu:80 */
 export function startOrder(first2: number, next: number): Order {
   return Order$({
     name: 'order',
@@ -85,11 +85,11 @@ export function startOrder(first2: number, next: number): Order {
 /**
  * `web` starts after an interleaved clone, which starts after a clone with a single instance. The second instance of the former can never
  * start, so the scheduler restarts `web` in every transition. The resource `shop` needs a ticket.
- * (spec/cluster/models/settling.mu:89)
+ * (spec/cluster/models/settling.mu:94)
  */
 export function behindUnrunnableInstance(): Cluster {
   const given2 = sized(2)
-  const web = itemAt(given2.cib.resources, 0, '91:13')
+  const web = itemAt(given2.cib.resources, 0, '96:13')
   const single = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1, number: 1 })]]))
   const interleaved = set(mapOf<string, Value>([['interleave', value('true', true, null)]]))
   return alter(given2, {
@@ -111,7 +111,7 @@ export function behindUnrunnableInstance(): Cluster {
   })
 }
 
-/** spec/cluster/models/settling.mu:131 */
+/** spec/cluster/models/settling.mu:136 */
 export function withOtherAgent(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -119,20 +119,20 @@ export function withOtherAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '131:43'), { type: 'Other' }),
-        '131:43',
+        alter(itemAt(given3.cib.resources, 0, '136:43'), { type: 'Other' }),
+        '136:43',
       ),
     }),
   })
   return given3
 }
 
-/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:154) */
+/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:159) */
 export function needingAttribute(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
     cib: alter(given3.cib, {
-      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '155:54'), { name: 'address' })),
+      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '160:54'), { name: 'address' })),
     }),
   })
   const rule = Attribute$({ kind: 'Attribute', name: 'up', test: 'Undefined', than: valueOne, as: 'Text' })
@@ -151,12 +151,50 @@ export function needingAttribute(given2: Cluster): Cluster {
   return given3
 }
 
+/**
+ * A promotable clone without monitors, whose first node has the highest promotion score.
+ * (spec/cluster/models/settling.mu:217)
+ */
+export function favouringFirst(count: number): Cluster {
+  let cluster: Cluster = promotable(sized(count), false)
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, {
+      resources: replaceAt(
+        cluster.cib.resources,
+        1,
+        alter(itemAt(cluster.cib.resources, 1, '219:3'), { operations: List.of<Operation>() }),
+        '219:3',
+      ),
+    }),
+  })
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, {
+      nodes: replaceAt(
+        cluster.cib.nodes,
+        0,
+        alter(itemAt(cluster.cib.nodes, 0, '220:3'), {
+          promotions: replaceAt(
+            itemAt(cluster.cib.nodes, 0, '220:3').promotions,
+            0,
+            alter(itemAt(itemAt(cluster.cib.nodes, 0, '220:3').promotions, 0, '220:3'), { score: 1000 }),
+            '220:3',
+          ),
+        }),
+        '220:3',
+      ),
+    }),
+  })
+  return cluster
+}
+
 export interface PromptAgentsConfig {
   readonly publishes: boolean
+  readonly failedPromotions: number
 }
 
 export interface PromptAgentsState {
   readonly active: SortedSet<string>
+  readonly promotions: number
   /** The resources that have been stopped, in order, and the agents that have probed a resource here. */
   readonly stops: List<string>
   readonly probedBy: SortedSet<string>
@@ -178,6 +216,7 @@ const exits: Named = exits$({ kind: 'exits' })
 function fresh(): PromptAgentsState {
   return {
     active: emptySet<string>(),
+    promotions: 0,
     stops: List.of<string>(),
     probedBy: emptySet<string>(),
     configured: '',
@@ -191,6 +230,7 @@ function fresh(): PromptAgentsState {
 function copy(state: PromptAgentsState): Open<PromptAgentsState> {
   return {
     active: state.active,
+    promotions: state.promotions,
     stops: state.stops,
     probedBy: state.probedBy,
     configured: state.configured,
@@ -212,13 +252,13 @@ function react(name: string): Reaction<PromptAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/settling.mu:38 */
+/** spec/cluster/models/settling.mu:41 */
 function onReconfigured(x: PromptAgentsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(0, labelIn(cluster))
 }
 
-/** spec/cluster/models/settling.mu:39 */
+/** spec/cluster/models/settling.mu:42 */
 function onRun(x: PromptAgentsWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(1, job.task === 'start')) {
@@ -228,14 +268,17 @@ function onRun(x: PromptAgentsWork, { job }: Run): void {
     state.active = x.wrote(4, without(state.active, setOf<string>([job.name])))
     state.stops = x.wrote(5, append(state.stops, job.name))
   }
-  if (x.asked(6, isProbe(job))) {
-    state.probedBy = x.wrote(7, union(state.probedBy, setOf<string>([job.type])))
+  if (x.asked(6, job.task === 'promote')) {
+    state.promotions = x.wrote(7, int(state.promotions + 1, '48:46'))
   }
-  if (x.asked(8, job.name === 'web' && (job.task === 'start' || isAdoptingProbe(job)))) {
-    state.recorded = x.wrote(9, state.configured)
+  if (x.asked(8, isProbe(job))) {
+    state.probedBy = x.wrote(9, union(state.probedBy, setOf<string>([job.type])))
   }
-  if (x.asked(10, config.publishes && job.name === 'web' && among<string>(job.task, 'start', 'stop'))) {
-    state.writing = x.wrote(11, job)
+  if (x.asked(10, job.name === 'web' && (job.task === 'start' || isAdoptingProbe(job)))) {
+    state.recorded = x.wrote(11, state.configured)
+  }
+  if (x.asked(12, config.publishes && job.name === 'web' && among<string>(job.task, 'start', 'stop'))) {
+    state.writing = x.wrote(13, job)
     const assignment = job.task === 'start'
       ? Assign$({
           kind: 'Assign',
@@ -252,23 +295,23 @@ function onRun(x: PromptAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/settling.mu:57 */
+/** spec/cluster/models/settling.mu:61 */
 function onAttributeUpdated(x: PromptAgentsWork): void {
   x.arm(exits, 1000)
 }
 
-/** spec/cluster/models/settling.mu:58 */
+/** spec/cluster/models/settling.mu:62 */
 function onExits(x: PromptAgentsWork): void {
   const { state } = x
-  if (!x.asked(12, state.writing !== null)) return x.refuse(12) // no agent waits
+  if (!x.asked(14, state.writing !== null)) return x.refuse(14) // no agent waits
   const job = state.writing
   if (job !== null) {
-    state.writing = x.wrote(13, null)
+    state.writing = x.wrote(15, null)
     end(x, job)
   } else {}
 }
 
-/** spec/cluster/models/settling.mu:67 */
+/** spec/cluster/models/settling.mu:72 */
 function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): void {
   const { state } = x
   x.emit(ParametersCompared$({
@@ -278,43 +321,49 @@ function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/settling.mu:63 */
+/** spec/cluster/models/settling.mu:67 */
 function end(x: PromptAgentsWork, job: Job): void {
-  const { state } = x
-  const code: number = job.task === 'monitor' && !has(state.active, job.name) ? 7 : 0
+  const { config, self, state } = x
+  const fails = job.task === 'promote' && self === 1 && state.promotions <= config.failedPromotions
+  const code: number = fails ? 1 : job.task === 'monitor' && !has(state.active, job.name) ? 7 : 0
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
 
 const settings: Settings<PromptAgentsConfig> = {
   fields: [
     { name: 'publishes', shape: { kind: 'bool' }, optional: true },
+    { name: 'failedPromotions', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     publishes: () => false,
+    failedPromotions: () => 0,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 38, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 1 */ { kind: 'if', file, line: 40, column: 8, text: 'job.task == "start"' },
-  /* 2 */ { kind: 'assign', file, line: 40, column: 30, text: 'active := active + { job.name }', field: 'active' },
-  /* 3 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == "stop"' },
-  /* 4 */ { kind: 'assign', file, line: 42, column: 7, text: 'active := active - { job.name }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 43, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
-  /* 6 */ { kind: 'if', file, line: 45, column: 8, text: 'isProbe(job)' },
-  /* 7 */ { kind: 'assign', file, line: 45, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
-  /* 8 */ { kind: 'if', file, line: 46, column: 8, text: 'job.name == "web" and (job.task == "start" or isAdoptingProbe(job))' },
-  /* 9 */ { kind: 'assign', file, line: 47, column: 7, text: 'recorded := configured', field: 'recorded' },
-  /* 10 */ { kind: 'if', file, line: 49, column: 8, text: 'config.publishes and job.name == "web" and job.task in { "start", "stop" }' },
-  /* 11 */ { kind: 'assign', file, line: 50, column: 7, text: 'writing := Some(job)', field: 'writing' },
-  /* 12 */ { kind: 'when', file, line: 59, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
-  /* 13 */ { kind: 'assign', file, line: 60, column: 5, text: 'writing := None', field: 'writing' },
+  /* 0 */ { kind: 'assign', file, line: 41, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 1 */ { kind: 'if', file, line: 43, column: 8, text: 'job.task == "start"' },
+  /* 2 */ { kind: 'assign', file, line: 43, column: 30, text: 'active := active + { job.name }', field: 'active' },
+  /* 3 */ { kind: 'if', file, line: 44, column: 8, text: 'job.task == "stop"' },
+  /* 4 */ { kind: 'assign', file, line: 45, column: 7, text: 'active := active - { job.name }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 46, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
+  /* 6 */ { kind: 'if', file, line: 48, column: 8, text: 'job.task == "promote"' },
+  /* 7 */ { kind: 'assign', file, line: 48, column: 32, text: 'promotions := promotions + 1', field: 'promotions' },
+  /* 8 */ { kind: 'if', file, line: 49, column: 8, text: 'isProbe(job)' },
+  /* 9 */ { kind: 'assign', file, line: 49, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
+  /* 10 */ { kind: 'if', file, line: 50, column: 8, text: 'job.name == "web" and (job.task == "start" or isAdoptingProbe(job))' },
+  /* 11 */ { kind: 'assign', file, line: 51, column: 7, text: 'recorded := configured', field: 'recorded' },
+  /* 12 */ { kind: 'if', file, line: 53, column: 8, text: 'config.publishes and job.name == "web" and job.task in { "start", "stop" }' },
+  /* 13 */ { kind: 'assign', file, line: 54, column: 7, text: 'writing := Some(job)', field: 'writing' },
+  /* 14 */ { kind: 'when', file, line: 63, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
+  /* 15 */ { kind: 'assign', file, line: 64, column: 5, text: 'writing := None', field: 'writing' },
 ]
 
 const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
   state: [
     { name: 'active', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'promotions', shape: { kind: 'int' }, durable: false },
     { name: 'stops', shape: { kind: 'list', of: { kind: 'text' } }, durable: false },
     { name: 'probedBy', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'configured', shape: { kind: 'text' }, durable: false },
@@ -327,8 +376,8 @@ const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
 }
 
 /**
- * Agents that succeed at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
- * (spec/cluster/models/settling.mu:21)
+ * Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
+ * Only the first `failedPromotions` promotions on node 1 fail. (spec/cluster/models/settling.mu:22)
  */
 export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   hears: Reconfigured | Run | AttributeUpdated | CompareParameters,
@@ -338,7 +387,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'be38e4efc77a1f09210a0fbe8ec26a14f88e94f8ab42d85fa1c5d7cb9078dce7',
+  hash: 'a0dea361f3d1aed5a5ca7d1d65a58b00095babf16db38fae66c0edf922431b7f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '0f7bb77140314b7f2069b8a10620831e6138ab0360fce3dc91c4d3ef42c968f9',
+  hash: '60409cd7d97dab06961869c5c1144504b7a533ab44a9a88cb158b55db20237a6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '73051945dac87ab0e63e3a476ebd79d7924097fb63d70b86561c3983509be93b',
+  hash: '386b25b499f5036d97dea37f873a48e799a29aafce751a8196c3db4089d9b572',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'b106b38b64c1966f25070d3f2032ab52cdfc83f23d519f245342a890d096c573',
+  hash: 'dd62c0892a07abcd123b1149dfd0c44a7b624f09053b5ba6187c65be1036f76c',
   config: settings.fields,
   phases: [],
   state: rules.state,

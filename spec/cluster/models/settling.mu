@@ -1,4 +1,4 @@
-/// Checks that the controller comes to rest, and places resources only by what it knows, with several resources whose agents never fail.
+/// Checks that the controller comes to rest, and places resources only by what it knows, with several resources whose agents end at once.
 
 use policy/cib: Location, Order, Ticket
 use policy/scores: infinity
@@ -14,16 +14,19 @@ use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompare
 use cluster/outcomes: AgentResult, Job, isAdoptingProbe, isProbe, valueOne
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms
-use cluster/models/cibs: redefined, set, sized, value, withResourceOption
+use cluster/models/cibs: promotable, redefined, set, sized, value, withResourceOption
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, labelIn
 
-/// Agents that succeed at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
+/// Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
+/// Only the first `failedPromotions` promotions on node 1 fail.
 machine PromptAgents {
   config {
     publishes: bool = false
+    failedPromotions: int = 0
   }
   state {
     active: set<text> = {}
+    promotions: int = 0
     /// The resources that have been stopped, in order, and the agents that have probed a resource here.
     stops: list<text> = []
     probedBy: set<text> = {}
@@ -42,6 +45,7 @@ machine PromptAgents {
       active := active - { job.name }
       stops := append(stops, job.name)
     }
+    if job.task == "promote" { promotions := promotions + 1 }
     if isProbe(job) { probedBy := probedBy + { job.type } }
     if job.name == "web" and (job.task == "start" or isAdoptingProbe(job)) {
       recorded := configured
@@ -61,7 +65,8 @@ machine PromptAgents {
     end(job)
   }
   routine end(job: Job) {
-    let code = if job.task == "monitor" and job.name not in active then 7 else 0
+    let fails = job.task == "promote" and self == 1 and promotions <= config.failedPromotions
+    let code = if fails then 1 else if job.task == "monitor" and job.name not in active then 7 else 0
     emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
   }
   on CompareParameters(job) {
@@ -206,4 +211,52 @@ model RefreshedAfterRestartByHand {
   always undisturbed: 1.wishes != [RedefineInMaintenance, Cleanup, Resume] or 1.stops == []
   sometimes resumes: 1.idle and size(1.acknowledged) == 3
   expect holds, distinct 83
+}
+
+/// A promotable clone without monitors, whose first node has the highest promotion score.
+fn favouringFirst(count: int): Cluster {
+  var cluster = promotable(sized(count), false)
+  cluster.cib.resources[1].operations := []
+  cluster.cib.nodes[0].promotions[0].score := 1_000
+  return cluster
+}
+
+/// The promotion fails on the node with the highest score. The other node takes the role, and keeps it.
+model PromotionKeepsFailing {
+  nodes members: 2 of PromptNode {
+    RoomPort { room: 3, quorum: 1, all: 2 },
+    Controller { initial: withResourceOption(favouringFirst(2), "target-role", value("stopped", None, None)) },
+    PromptAgents { failedPromotions: 3 },
+    Console { base: favouringFirst(2) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream
+    timers early <= 0
+    operator Command(wish in { Replace }) at 1 <= 1
+  }
+  begins idle: forall n in members: n.up and n.idle
+  always comesToRest: 2.promotions <= 1
+  sometimes takesOver: 2.idle and 1.promotions == 1 and 2.promotions == 1
+  expect holds, distinct 236
+}
+
+/// Without another instance that could take the role, a failed promotion is repeated.
+model PromotionFailsOnce {
+  nodes members: 1 of PromptNode {
+    RoomPort { room: 2, quorum: 1 },
+    Controller { initial: withResourceOption(favouringFirst(1), "target-role", value("stopped", None, None)) },
+    PromptAgents { failedPromotions: 1 },
+    Console { base: favouringFirst(1) }
+  }
+  nodes room: 1 of Rooms
+  world {
+    links stream
+    timers early <= 0
+    operator Command(wish in { Replace }) at 1 <= 1
+  }
+  begins idle: 1.up and 1.idle
+  always hasPrimary: 1.idle implies 1.promotions != 1
+  sometimes succeeds: 1.idle and 1.promotions == 2
+  expect holds, distinct 20
 }

@@ -2,7 +2,8 @@
 
 use cluster/controller: Controller
 use cluster/models/ordinary-day: PromotedAfterProbe
-use cluster/models/settling: NewAgentProbed, RefreshedAfterRestartByHand, RestartKeepsAttribute, RevokeBesideRestart
+use cluster/models/settling: NewAgentProbed, PromotionFailsOnce, PromotionKeepsFailing, RefreshedAfterRestartByHand,
+  RestartKeepsAttribute, RevokeBesideRestart
 
 /// A revocation waits for a graph without any stop, and each further transition restarts a healthy resource.
 mutant RevocationWaitsForRestarts of Controller on RevokeBesideRestart {
@@ -33,5 +34,17 @@ mutant RefreshKeepsOldParameters of Controller on RefreshedAfterRestartByHand {
 /// No transition follows the probe that makes a promotion score count.
 mutant RestsBeforePromotion of Controller on PromotedAfterProbe {
   change `mayEnablePromotion(s.command, cib)` to `false`
+  caught by hasPrimary
+}
+
+/// The node whose promotion has failed takes the role back as soon as it has recovered, and fails again.
+mutant TakesRoleBackAtOnce of Controller on PromotionKeepsFailing {
+  change `ringProtocol >= keepsPromotedProtocol` to `false`
+  caught by comesToRest
+}
+
+/// A failed promotion is not repeated, although no instance has the role.
+mutant LeavesRoleVacant of Controller on PromotionFailsOnce {
+  change `startsBesidePromoted(s.command, transition.work)` to `true`
   caught by hasPrimary
 }

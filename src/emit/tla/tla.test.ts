@@ -146,6 +146,8 @@ describe('a model as a TLA+ module', () => {
       ...[
         'PrimaryTwo',
         'PrimaryUntold',
+        'PromotionFailsOnce',
+        'PromotionKeepsFailing',
         'Reboots',
         ...['Counts', 'Hole', 'Settles'].map(one => `Recovery${one}`),
         'RefreshedAfterRestartByHand',
