@@ -357,7 +357,7 @@ function ofDevices({ instances, nodes, coordinator }: View): readonly Trouble[] 
       ),
     ]
   if (instances.some(one => !isStopped(one)) && devices.every(one => isStopped(one) && !isIntended(one))) {
-    const meaning = `No fence device is started (${names}), so a node that fails may not be fenced. Usually a start has failed, because the device is out of reach or refuses the credentials.`
+    const meaning = `No fence device is started (${names}), so a node that fails may not be fenced. Usually no constraint allows it on an online node, or a start has failed because the device is out of reach or refuses the credentials.`
     return [trouble('open', first.at, meaning, next)]
   }
   if (!devices.some(({ agent = '' }) => /fence_(?:scsi|mpath)$/.test(agent)) || !instances.every(isStopped)) return []

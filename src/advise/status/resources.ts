@@ -204,6 +204,10 @@ export function idleTroubles(view: View): readonly Trouble[] {
     const names = some([...new Set(all.map(one => one.resource))])
     return all[0] ? [trouble(severity, all[0].at, `${lead}: ${names}. ${cause}`.trim(), next)] : []
   }
+  const isOnlyMonitorFailed = ({ resource }: Instance) => {
+    const own = failures.filter(one => one.resource === resource)
+    return own.length > 0 && own.every(({ task }) => task === 'monitor')
+  }
   const down = instances.filter(one => !one.set && isStopped(one) && !isIntended(one) && !recorded.has(one.resource))
   // If no fence device is started while other resources run, that has an entry of its own.
   const hasOwnEntry =
@@ -221,7 +225,11 @@ export function idleTroubles(view: View): readonly Trouble[] {
     ),
     ...report(
       'note',
-      instances.filter(one => !isAiling(one) && (isUnmanaged(one.words) || isUnmanaged(one.set?.at.text))),
+      // Old versions of Pacemaker also mark a resource as unmanaged after its stop has failed.
+      instances.filter(
+        one =>
+          (!isAiling(one) || isOnlyMonitorFailed(one)) && (isUnmanaged(one.words) || isUnmanaged(one.set?.at.text)),
+      ),
       'Not managed, so neither moved nor recovered',
     ).map(one => about('inactive', one)),
     ...report(

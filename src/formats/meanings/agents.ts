@@ -15,6 +15,12 @@ export const agentMeanings: Meanings = {
       'Install the program on every node that may run the resource. If it is there, check the PATH of Pacemaker, and any parameter that gives its path.',
     ],
     [
+      'fault',
+      /IP address \[(\S+)\] not valid/,
+      'The parameter `ip` has the value $1, which is no valid address.',
+      'Correct the parameter `ip` of the resource.',
+    ],
+    [
       'possible',
       /Unable to find nic or netmask|Unable to find cidr_netmask|Unable to find nic, or netmask mismatch/,
       "The agent takes the interface and prefix length from the route to the address's subnet, and found no suitable route. Usually the address is in no local subnet, or the interface is down. A probe also reports this on a node that is not meant to hold the address.",

@@ -125,7 +125,8 @@ function withRestarts(facts: readonly Fact[]): Fact[] {
     const isAbrupt = kind === 'started' && rings.get(host)?.told.file === told.file
     if (kind === 'gap' || kind === 'dropped') rings.clear()
     if (endsRun.test(kind)) rings.delete(node)
-    if (fact.ring?.joined?.length && fact.ring.synced) rings.set(host, fact)
+    if ((fact.ring?.joined?.length && fact.ring.synced) || (fact.program === 'muster' && kind === 'node-joined'))
+      rings.set(host, fact)
     return isAbrupt ? [fact, { ...fact, kind: 'restarted' }] : fact
   })
 }

@@ -82,7 +82,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   'waits-for-all': e => `${e.host} waited for ${e.name ?? 'all nodes'} before it would take quorum (wait_for_all)`,
   started: e => `${daemon(e)} started on ${e.node}`,
   restarted: e => `${daemon(e)} started again on ${e.node}, and no stop is logged before that`,
-  stopped: e => `corosync exited on ${e.node}`,
+  stopped: e => `${e.program === 'muster' ? 'Muster' : 'corosync'} exited on ${e.node}`,
   'clock-behind': e =>
     `pmxcfs on ${e.node} could not update statistics whose last entry is ${duration((Number(e.count) - Number(e.value)) * 1_000)} in the future`,
   'clock-stepped': e => `the clock of ${e.node} was stepped by ${e.value} s`,
@@ -135,7 +135,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
     `${e.unit ? `the unit ${e.unit}` : `the agent of ${e.resource ?? `guest ${e.name}`}`} on ${e.node} reported "${e.reason}"`,
   'exit-status': e => `the unit of corosync has the exit status ${e.count}`,
   'agent-type': e => `the agent of ${e.resource} is ${e.name}`,
-  'operation-begun': e => `the cluster began ${operation(e)}`,
+  'operation-begun': e => `the cluster ${e.program === 'muster' ? 'decided on' : 'began'} ${operation(e)}`,
   'agent-warning': e => `the agent of ${e.resource} on ${e.node} warned "${e.reason}"`,
   'agent-output': e => `${operation(e)} printed "${e.reason}"`,
   barred: e =>

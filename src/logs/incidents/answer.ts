@@ -118,7 +118,7 @@ function missingCause({ period, event: { from } }: Account): Claim {
 }
 
 /** Names the gravest effect of an incident, unless the answer says already how the resources were recovered. */
-function effectOf({ path: [{ period: own, onset, end }], parts }: Incident): Claim | undefined {
+function effectOf({ path: [{ period: own, onset, end, meaning }], parts }: Incident): Claim | undefined {
   if (own.aspect === 'overlap' || (end && /^(?:operation|membership)$/.test(own.aspect))) return undefined
   const isFencing = own.aspect === 'fencing'
   const notable = isFencing
@@ -127,7 +127,11 @@ function effectOf({ path: [{ period: own, onset, end }], parts }: Incident): Cla
   // What a fenced node had planned came to nothing, and the account of a failure tells of its recovery.
   const isNew = ({ at, host, action, resource }: Fact) =>
     at >= onset.at && (isFencing ? host !== own.node : action !== 'Recover' || resource !== onset.resource)
-  const effects = parts.filter(({ period, event }) => isNew(period.first) && !event.from.some(isOfFenceDevice))
+  const told = new Set(meaning.flatMap(({ from }) => from))
+  const effects = parts.filter(
+    ({ period, event }) =>
+      isNew(period.first) && !period.facts.some(one => told.has(one)) && !event.from.some(isOfFenceDevice),
+  )
   const [effect] = notable.flatMap(one => effects.filter(({ period }) => period.aspect === one))
   return effect && { ...effect.event, text: `Then ${effect.event.text}.` }
 }

@@ -6,6 +6,7 @@ import { type Fact, minute, second, skew } from '../facts/fact.ts'
 import { distinctBy, groupedBy } from '../grouped.ts'
 import type { Aspect } from '../state/aspects.ts'
 import type { Claim } from '../state/claims.ts'
+import { deletedIn } from '../state/outages.ts'
 import type { Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
@@ -19,27 +20,27 @@ const changeKinds = ['configured', 'commanded', 'attribute', 'cleared'] as const
 
 /** Explains a decision to move, stop or restart the resources of a node. */
 export const planAccount: Narrator = (period, state) => {
-  const facts = ofServices(period.facts)
+  const facts = ofServices(period.facts).filter(one => !isWithdrawn(one, period, state))
   const plan = facts.find(({ to }) => to !== undefined) ?? facts[0] ?? period.first
   const { at, host, why, resource } = plan
-  const rest = facts.filter(one => one.resource !== resource)
-  const byAction = groupedBy(rest, ({ action = '' }) => action.toLowerCase())
-  const others = listed([...byAction].map(([action, some]) => `${action} ${namesIn(some, 'resource', 3)}`))
+  const rest = latestOfEach(facts).filter(one => one.resource !== resource)
+  const disabled = rest.find(one => one.why !== why && one.why?.includes('target-role'))
+  const others = actionsIn(rest)
   const cause = causeOfDecision(plan, state)
   const previous = state.all('planned', {}, at - reaction, at - 3 * second).at(-1)
-  const changes = state.all(changeKinds, {}, previous?.at ?? at - reaction, at).filter(one => bearsOn(one, facts))
+  const changes = state
+    .all(changeKinds, {}, previous?.at ?? at - reaction, at)
+    .filter(one => bearsOn(one, facts) && (one.kind !== 'attribute' || one.at >= at - 3 * second || !previous))
   const trigger = cause ? undefined : (changes.findLast(({ name, value }) => name ?? value) ?? changes.at(-1))
   const saved = state.first('input-saved', {}, at, at + second)
   const { end, outcome, evidence } = recoveryOf(plan, facts, state)
   const done = state.first('operation-done', { resource }, at, at + 10 * minute)
   const begun = state.first('operation-begun', { resource }, at + second, at + 10 * minute)
-  const orphan = state
-    .all('warning', {}, at - second, at)
-    .find(one => /(?:orphan|^Removed resource) (\S+)/.exec(one.reason ?? '')?.[1] === resource)
+  const orphan = state.all('warning', {}, at - second, at).find(one => deletedIn(one) === resource)
   const ban = !end && state.first('not-running', { resource }) && state.first('reported', { program: 'configuration' })
   const lookUp = isOfProxmox(plan)
     ? 'See `ha-manager config` for the group or rule that decided.'
-    : askPolicy(plan, `${saved?.name ?? 'the pe-input file'} of ${host}`)
+    : askPolicy(plan, plan.program === 'muster' ? 'the CIB' : `${saved?.name ?? 'the pe-input file'} of ${host}`)
   // A recovery is decided only after a failure, even if the logs lack it.
   const hasFailed = plan.action === 'Recover' && !cause
   const next = hasFailed ? `Read the log of ${plan.node} for how it, or ${resource} there, failed.` : lookUp
@@ -53,6 +54,7 @@ export const planAccount: Narrator = (period, state) => {
     ...(hasFailed && { severity: 'fault' }),
     reasons: [
       why && `The scheduler's reason: ${why}.`,
+      claim(`Its reason for ${disabled?.resource}: ${disabled?.why}.`, disabled),
       [say`${orphan}.`, meaningOf(plan)],
       ban && claim(`Possibly related: ${ban.reason}`, ban),
       hasFailed && !why && 'The cluster decides on a recovery only after a failure.',
@@ -61,7 +63,9 @@ export const planAccount: Narrator = (period, state) => {
     end,
     outcome: [
       ...outcome,
-      ...(end || plan.to ? [] : [say`${done}.`, say`Later, ${setting?.end}.`, say`Then ${begun}.`]),
+      ...(end || plan.to
+        ? []
+        : [say`${done}.`, say`Later, ${setting?.end}.`, done ? say`Then ${begun}.` : say`${begun}.`]),
       setting && end && unended(setting, `a reset of ${setting.first.name}`),
     ],
     advice: [
@@ -69,10 +73,32 @@ export const planAccount: Narrator = (period, state) => {
         ban && claim(`For that constraint: ${ban.why}.`, ban),
         isRedefinition(plan) && `Check the change of the parameters of ${resource}.`,
         !cause && !why && open(next, plan),
+        !end &&
+          cause?.aspect === 'switched-off' &&
+          cause.first.name === 'standby' &&
+          plan.action === 'Stop' &&
+          !plan.instance &&
+          lasting(cause, `No other node was chosen for ${resource}. ${lookUp}`, plan),
       ],
     ],
     evidence: [trigger, saved, ...evidence],
   }
+}
+
+/** Whether a move was replaced by a stop before anything had failed. */
+function isWithdrawn({ to, resource, at }: Fact, { facts }: Period, state: State): boolean {
+  const last = to && facts.findLast(one => one.resource === resource)
+  return !!last && last.action === 'Stop' && !state.first(['operation-failed', 'node-shutdown'], {}, at, last.at)
+}
+
+export function latestOfEach(plans: readonly Fact[]): Fact[] {
+  return [...new Map(plans.map(one => [one.resource, one])).values()]
+}
+
+/** Lists decisions by their action, as in "move a and b and stop c". */
+export function actionsIn(plans: readonly Fact[]): string {
+  const byAction = groupedBy(plans, ({ action = '' }) => action.toLowerCase())
+  return listed([...byAction].map(([action, some]) => `${action} ${namesIn(some, 'resource', 3)}`))
 }
 
 /** Returns the shutdowns of named nodes that were requested along with this one, and are as far along. */
@@ -96,8 +122,10 @@ export const blockedAccount: Narrator = (period, state) => {
 function causeOfDecision(decision: Fact, state: State, obstacles: readonly Aspect[] = []): Period | undefined {
   const { at, node, host, resource, reason, why } = decision
   if (/no quorum/.test(reason ?? why ?? '')) return state.causeAmong('quorum', host, at, Infinity)
-  const recent = (aspect: Aspect, span = reaction) =>
-    state.current(aspect, at, span).filter(({ end }) => aspect !== 'switched-off' || !end || end.order > decision.order)
+  const hadEnded = ({ aspect, end }: Period) =>
+    end &&
+    (aspect === 'operation' ? end.at < at - skew : /^(?:switched-off|ban)$/.test(aspect) && end.order < decision.order)
+  const recent = (aspect: Aspect, span = reaction) => state.current(aspect, at, span).filter(one => !hadEnded(one))
   const isUnnamed = (name: string) => /^(?:a node|its node|the cluster)$/.test(name)
   const isOwn = ({ first }: Period) =>
     first.resource ? first.resource === resource : first.node === node || isUnnamed(first.node) || node === 'its node'
@@ -122,6 +150,7 @@ function causeOfDecision(decision: Fact, state: State, obstacles: readonly Aspec
 
 /** Agents set their attributes all the time. Of those, only a promotion score explains a decision. */
 function bearsOn({ kind, name, value }: Fact, plans: readonly Fact[]): boolean {
+  if (kind === 'cleared') return plans.some(({ action }) => action !== 'Stop')
   if (kind !== 'attribute' || (name === 'standby' && value !== 'on')) return true
   return plans.some(({ resource, action }) => name === `master-${resource}` && action === 'Demote')
 }

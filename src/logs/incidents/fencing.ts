@@ -238,7 +238,9 @@ function triggerOf(period: Period, state: State): Draft {
   const advice = /termination was/.test(reason) ? findRequester : meaning.advice
   return {
     cause: /not have quorum/.test(reason) ? state.causeAmong('quorum', node, first.at) : remote,
-    reasons: [[claim(`Because ${meaning.text}.`, given), !remote && !lost?.end && doubt]],
+    reasons: [
+      [claim(`Because ${meaning.text}.`, given), !remote && (lost?.end?.order ?? Infinity) > first.order && doubt],
+    ],
     advice: [open(advice ?? `For what led to it, see ${where}.`, first)],
   }
 }

@@ -1,5 +1,6 @@
-import { areLoggedTogether, minute, second, skew } from '../facts/fact.ts'
+import { areLoggedTogether, type Fact, minute, second, skew } from '../facts/fact.ts'
 import { type Aspect, ranking } from '../state/aspects.ts'
+import { outagesIn } from '../state/outages.ts'
 import type { Period } from '../state/periods.ts'
 import { aftermath, type State } from '../state/state.ts'
 import { type Account, type Severity, severities } from './account.ts'
@@ -56,7 +57,10 @@ export function incidentsIn(state: State): { readonly incidents: Incident[]; rea
       if (!owners.has(period) && (period === head.period || period.aspect !== 'fencing'))
         owners.set(period, owner ?? candidate)
   }
-  return { incidents: presentFirst(incidents), unexplained: state.periods(ranking).length - candidates.length }
+  return {
+    incidents: outageFirst(presentFirst(incidents), state),
+    unexplained: state.periods(ranking).length - candidates.length,
+  }
 }
 
 /** Whether an incident has ended without the loss of a node or a resource. One that may last then matters more. */
@@ -84,6 +88,19 @@ function presentFirst(incidents: Incident[]): Incident[] {
     (end && (period.aspect === 'operation' ? period.last : end).at < Math.max(last.at - day, first.at - aftermath))
   const place = incidents.slice(0, index).findLastIndex(one => !yields(one)) + 1
   return incidents.toSpliced(index, 1).toSpliced(place, 0, present)
+}
+
+/** The decision that has left a resource stopped everywhere comes first, if all graver incidents had ended before it. */
+function outageFirst(incidents: Incident[], state: State): Incident[] {
+  const stops = outagesIn(state).flatMap(({ resource }) => state.all('planned', { resource }).slice(-1))
+  const isStop = (one: Fact) => one.action === 'Stop' && stops.includes(one)
+  const index = incidents.findIndex(
+    ({ path: [{ period, cause }] }) => cause?.aspect !== 'shutdown' && period.facts.some(isStop),
+  )
+  const outage = incidents[index]
+  const hadEnded = ({ path: [{ end }], severity }: Incident) =>
+    severity !== 'fault' || (end && outage && end.at < outage.path[0].onset.at)
+  return outage && incidents.slice(0, index).every(hadEnded) ? [outage, ...incidents.toSpliced(index, 1)] : incidents
 }
 
 /** Finds the incident along with which its host logged a known message. */

@@ -31,11 +31,15 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const shown = running.filter(one => awaited.some(({ to, resource }) => to === one.node && resource === one.resource))
   const removed = state.first('node-removed', { node: absent }, from)
   const idle = plans.filter(({ resource }) => ![...running, ...starts].some(one => one.resource === resource))
+  const unplanned =
+    plans.length === 0 && starts.length > 0
+      ? state.near('operation', since.at, 10 * second).flatMap(one => (one.end ? [] : one.main))
+      : []
   const setbacks = idle.flatMap(({ resource, at }) => state.all(setbackKinds, { resource }, at)).filter(isOwn)
-  const setback = setbacks
-    .filter(
-      one => one.kind !== 'unplaceable' || !state.first('operation-begun', { resource: one.resource }, one.at + second),
-    )
+  const isRetried = ({ resource, at }: Fact) =>
+    state.all(['operation-begun', ...setbackKinds], { resource }, at + second).at(-1)?.kind === 'operation-begun'
+  const setback = [...setbacks, ...unplanned]
+    .filter(one => one.action === 'monitor' || !isRetried(one))
     .find(
       ({ action, order, at }) =>
         !action || (action === 'start' ? order > since.order : action === 'monitor' && at > since.at + skew),
@@ -43,7 +47,15 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   // A monitor fails only after the resource has run again.
   const stopped = setback?.action === 'monitor' ? undefined : setback
   const latest = awaited.filter(plan => plan === awaited.findLast(one => one.resource === plan.resource))
-  const pending = latest.filter(({ resource }) => ![...shown, stopped].some(one => one?.resource === resource))
+  const redirected = (plan: Fact): Fact => {
+    const start =
+      setbacks.some(one => one.resource === plan.resource) &&
+      state.all('operation-begun', { resource: plan.resource }, plan.at).at(-1)
+    return start || plan
+  }
+  const pending = latest
+    .map(redirected)
+    .filter(({ resource }) => ![...shown, stopped].some(one => one?.resource === resource))
   const unfenced = `No recognised line shows a fencing: unless ${absent} is down or has stopped its resources, they run twice.`
   const isSafe =
     back ?? state.first('fenced', {}, from - minute) ?? state.causeAmong('shutdown', absent, from, 10 * minute)
@@ -64,7 +76,10 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
     .find(one => one.first.name === 'maintenance' && !one.end)
   const end = awaited.length > 0 || stopped || mayRunTwice ? undefined : (starts.at(-1) ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
-  const chosen = `The cluster chose ${namesIn(pending, 'to')} for ${namesIn(pending, 'resource', mostNamed)}`
+  const chosen = `The cluster chose ${namesIn(
+    pending.map(one => ({ to: one.node, ...one })),
+    'to',
+  )} for ${namesIn(pending, 'resource', mostNamed)}`
   const away = `No recognised line shows ${absent} joining after that.`
   const outcome: Recovery['outcome'] = [
     claim(`${end ? overSince(end, since) : 'In part:'} ${startedText(starts)}.`, ...starts),

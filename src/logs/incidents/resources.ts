@@ -7,7 +7,7 @@ import { closedAt, factOf, type Period } from '../state/periods.ts'
 import { aftermath, type State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { cleanUp, commandsFor, isOfProxmox, testDevice } from './commands.ts'
-import { isRedefinition } from './decisions.ts'
+import { actionsIn, isRedefinition, latestOfEach } from './decisions.ts'
 import {
   claim,
   isKnownFault,
@@ -44,7 +44,13 @@ export const operationAccount: Narrator = (period, state, general) => {
     ({ action, order }) => action === 'Promote' && order < (period.repair?.order ?? Infinity),
   )
   const standby = plans.find(({ why }) => why?.endsWith('(on-fail=standby)'))
-  const restarts = state.all('planned', {}, first.at, first.at + 2 * second).filter(one => one.action === 'Restart')
+  const decided = recoveries.flatMap(({ at, node }) =>
+    state.all('planned', {}, at, at + second).filter(one => one.node === node || one.action === 'Restart'),
+  )
+  const dependents = latestOfEach(decided).filter(
+    one => one.resource !== resource && one.action !== 'Recover' && !isOfFenceDevice(one),
+  )
+  const isLoop = period.relapses > 1 && !period.repair && bans.length === 0
   const again = `The cluster decided at least ${recoveries.length} times to recover it, last${timed('at', recoveries.at(-1))}: it fails again${period.relapses > 0 ? '' : ', or its recovery does not finish'}.`
   const failedStop =
     'After a failed stop the cluster by default fences the node, or without fencing blocks the resource.'
@@ -61,11 +67,21 @@ export const operationAccount: Narrator = (period, state, general) => {
     meaning: [
       main.action === 'stop' && !isOfProxmox(main) && claim(failedStop, main),
       isRecalled && 'Pacemaker repeats such a record until a cleanup, so it may be an old failure.',
-      recoveries.length > 1 && claim(again, ...recoveries.toReversed()),
+      [
+        isLoop &&
+          recoveries.length <= period.relapses &&
+          claim(`It failed again after ${period.relapses} recoveries, last${timed('at', last)}.`, last),
+        recoveries.length > 1 && claim(again, ...recoveries.toReversed()),
+      ],
       say`${state.first('failure-ignored', { resource }, first.at, Math.min(last.at + 5 * second, closedAt(period)))}.`,
       claim(`It failed again after the cleanup${timed('at', cleanup)}.`, cleanup),
       alongside(period, state),
-      recoveries[0] && claim(`The cluster decided to restart ${namesIn(restarts, 'resource', 3)} too.`, ...restarts),
+      claim(
+        main.action === 'start'
+          ? `That affected ${namesIn(dependents, 'resource', 3)} too.`
+          : `The cluster decided to ${actionsIn(dependents)} too.`,
+        ...dependents,
+      ),
       banOf(bans, first),
       claim(`That put ${standby?.node} in standby until a cleanup (on-fail=standby).`, standby),
       promotion?.node !== main.node && say`${promotion}.`,
@@ -73,9 +89,9 @@ export const operationAccount: Narrator = (period, state, general) => {
     ...reasons,
     cause: general.cause ?? state.current('plan', first.at, minute).findLast(one => one.facts.some(isRedefined)),
     ...(isRecalled && bans.length + plans.length === 0 && { severity: 'possible' }),
-    ...(stillStopped(period, state) && { end: undefined }),
+    ...((stillStopped(period, state) ?? lostInstance(period, state)) && { end: undefined }),
     outcome: [
-      outcomeOf(period, main, end && general.outcome[0], state),
+      outcomeOf(period, main, end && (isLoop ? say`For now: ${end}${timed('at', end)}.` : general.outcome[0]), state),
       end?.kind === 'running' &&
         say`Then ${state.all('planned', { resource }, end.at, end.at).find(one => one.to && one.order > end.order)}.`,
       !end && say`But ${period.repair}${timed('at', period.repair)}.`,
@@ -132,16 +148,42 @@ function outcomeOf(period: Period, main: Fact, ended: Claim | undefined, state: 
   return [
     shown && other && claim(`In part: ${describe(other)}, and an instance is still ${shown.reason}.`, other, shown),
     say`No: ${shown}.`,
+    say`In part: ${period.end}. No recognised line shows the instance on ${lostInstance(period, state)?.node} running again.`,
     ended,
     { ...partly, lasting: period, open: true },
     unended(period, `${awaited}: see ${commandsFor(main, state).status}`),
   ]
 }
 
-/** A status bears only on the last failure of a resource. */
-function stillStopped({ last: { resource, order }, end }: Period, state: State): Fact | undefined {
+/** Finds a clone's instance that was stopped for good after its start had failed. The start of another one does not replace it. */
+function lostInstance({ first, facts, end }: Period, state: State): Fact | undefined {
+  const { resource } = first
+  const plans = state.all('planned', { resource }, first.at, end?.at)
+  const failed = facts.findLast(
+    ({ action, node }) =>
+      action === 'start' && plans.some(one => one.node === node && one.instance && one.action === 'Stop'),
+  )
+  const later = failed
+    ? state
+        .all(['operation-done', 'running', 'cleared'], { resource, node: failed.node }, failed.at)
+        .filter(({ order }) => order > failed.order)
+    : []
+  return end?.node === failed?.node || plans.some(({ to }) => to) || later.some(({ action }) => action !== 'stop')
+    ? undefined
+    : failed
+}
+
+/** A status bears only on the last failure of a resource, and not on one after whose recovery it was stopped anew. */
+function stillStopped(period: Period, state: State): Fact | undefined {
+  const { end } = period
+  const { resource, order } = period.last
   const hasLater = state.periods('operation').some(({ first }) => first.resource === resource && first.order > order)
-  return end && hasLater ? undefined : state.first('not-running', { resource })
+  return end &&
+    (hasLater ||
+      (!lostInstance(period, state) &&
+        state.all('planned', { resource }, end.at + skew).some(one => one.action === 'Stop')))
+    ? undefined
+    : state.first('not-running', { resource })
 }
 
 function remediesFor(period: Period, main: Fact, bans: readonly Period[], state: State): Candidate[] {
@@ -150,7 +192,7 @@ function remediesFor(period: Period, main: Fact, bans: readonly Period[], state:
   return [
     !/^(?:monitor|migration)$/.test(main.action ?? '') && lasting(period, cleanUp(main, commands), main),
     main.action === 'probe' && claim(allow, main),
-    ...bans.map(ban => lasting(ban, cleanUp(main, commands), ban.first)),
+    ...bans.map(ban => !(ban.node === 'any node' && period.end) && lasting(ban, cleanUp(main, commands), ban.first)),
   ]
 }
 
@@ -210,7 +252,9 @@ function failureOf(reports: readonly Fact[]): Claim {
   const weight = ({ kind, span, reason = '', why = '' }: Fact) =>
     (span ? 2_000 : kind === 'operation-timeout' ? 1_000 : kind === 'failure-on-record' ? -3 : 0) +
     (reason + why).length
-  const best = all.filter(({ node }) => node === all[0]?.node).reduce((a, b) => (weight(b) > weight(a) ? b : a))
+  // A fail count has no result.
+  const earliest = all.find(({ kind, reason }) => kind !== 'failure-on-record' || reason) ?? all[0]
+  const best = all.filter(({ node }) => node === earliest?.node).reduce((a, b) => (weight(b) > weight(a) ? b : a))
   const others = distinctBy(all, ({ node }) => node).filter(({ node }) => node !== best.node)
   const also = others.length > 0 ? ` (and failed on ${nodeList(others.map(({ node }) => node))} too)` : ''
   return claim(describe(resultOf(best)) + also, best, ...others)

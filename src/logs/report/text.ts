@@ -126,8 +126,8 @@ export function reportAnswers(answers: readonly ReplayedAnswer[]): string {
 
 /** An error of a daemon needs no opening, since it may well be a fault. */
 function openingOf(answers: readonly Shown[]): string {
-  const { severity, fact } = answers[0] ?? {}
-  if (severity === 'fault' || (fact?.kind === 'error' && (fact.explanation?.general ?? !fact.explanation))) return ''
+  const { fact } = answers[0] ?? {}
+  if (answers.some(isFault) || (fact?.kind === 'error' && (fact.explanation?.general ?? !fact.explanation))) return ''
   if (fact?.kind === 'reported' && fact.value === 'note') return 'A past failure: '
   if (/^(?:reported|error|agent-error|failure-on-record)$/.test(fact?.kind ?? '')) return 'Possibly wrong: '
   return answers.some(({ severity }) => severity === 'possible') ? 'No definite fault. ' : 'No fault was recognised. '
@@ -156,7 +156,7 @@ function answerLines(answer: ReplayedAnswer, cite: Cite, opening = ''): string[]
   const placesOf = (all: readonly Statement[]) => all.flatMap(({ told }) => told.slice(0, all[1] ? 1 : mostPlaces))
   const cited = (all: readonly Statement[]) => all[0] && `${textOf(all)} ${cite(placesOf(all))}`
   const [cause] = answer.kind === 'move' ? (replay?.causes ?? []) : []
-  const read = ended ? 'If that was not intended, read' : 'Add'
+  const read = ended ? 'For more on its cause, read' : 'Add'
   const usual =
     severity === 'change' ? 'Nothing, if that was intended.' : `${read} the logs of all nodes for that time.`
   return [

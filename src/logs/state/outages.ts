@@ -24,19 +24,22 @@ export function outagesIn(state: State): Outage[] {
   const from = state
     .all('dropped')
     .findLast(({ name = '' }) => /^(?:any|operation-done|running|planned)$/.test(name))?.at
+  const deleted = new Set(state.all(['warning', 'planned']).map(deletedIn))
   const resets = state.all(endsAll, {}, from)
   const changes = state.all(['operation-done', 'running', 'planned'], {}, from)
   return [...groupedBy(changes, ({ resource = '' }) => resource)].flatMap(([resource, own]): Outage | [] => {
-    if (
-      own.some(one => isOfFenceDevice(one) || one.program.startsWith('pve') || one.why === 'it is no longer configured')
-    )
-      return []
+    if (own.some(one => isOfFenceDevice(one) || one.program.startsWith('pve')) || deleted.has(resource)) return []
     const history = [...own, ...resets].sort((a, b) => a.order - b.order)
     // The other instances of a clone may have been started before the logs begin.
     const stop = lastEnd(history, 'start', own.some(({ instance }) => instance) ? nodes : [])
     const since = stop ?? (own.at(-1)?.program === 'status' ? undefined : lastEnd(history, 'promote', []))
     return since ? { resource, role: stop ? 'running' : 'promoted', since } : []
   })
+}
+
+/** Returns the resource that a line shows as deleted from the configuration. */
+export function deletedIn({ resource, reason = '', why }: Fact): string | undefined {
+  return why === 'it is no longer configured' ? resource : /(?:orphan|^Removed resource) (\S+)/.exec(reason)?.[1]
 }
 
 /** Follows the nodes on which an action is in effect. Returns the fact that ended it on the last of them, unless it took effect again. */

@@ -60,6 +60,8 @@ export const muster: Wordings = {
         action,
       }),
     ),
+    line('operation-begun', /decided to (?<action>start) <resource> on <node>/),
+    line('stopped', /stopped/),
     // The reason of any other decision may mention a failure, but is no error.
     line(undefined, /decided to .*/),
     line('configured', /CIB changed: .*/),

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest'
+import { reportDiagnosis } from '../report/text.ts'
+import { diagnosed, journal, musterJournal } from '../testing/diagnosed.ts'
+
+const members = '00:00 n1 n2 (node 2) has joined\n00:00 n2 n1 (node 1) has joined\n'
+const firstLines = async (log, present) =>
+  reportDiagnosis(await diagnosed([log], present), false)
+    .split('\n\n')[0]
+    .replace(/\s+/g, ' ')
+const told = (text, present) => firstLines(musterJournal(members + text), present)
+const crash = '01:00 n1 db does not run any more\n01:00 n1 decided to recover db on n1\n'
+
+test('a stop that lasts comes before a cured failure, and is not blamed on it', async () => {
+  const statuses = [{ file: 'status', text: 'Online: [ n1 n2 ]\ndb (ocf:heartbeat:pgsql): Stopped' }]
+  const text = `${crash}01:01 n1 start of db done\n01:08 n1 decided to stop db on n1: location ssd bans it\n01:08 n1 stop of db done`
+  expect(await told(text, { statuses })).toMatch(
+    /^What: Jan 02 10:01:08 [^.]*stop db.*ssd bans it.* Also: .*monitor of db[^.]*\. That ended/,
+  )
+})
+
+test('a failure that keeps returning is over only for now', async () => {
+  const rounds = [0, 2, 4].map(
+    s => `01:0${s} n1 promote of db failed with 1 (error)\n01:0${s + 1} n2 promote of db done`,
+  )
+  expect(await told(rounds.join('\n'))).toMatch(/failed again after 2 recoveries.* Over: For now/)
+})
+
+test('another instance of a clone does not replace one that could not start', async () => {
+  const text =
+    '01:00 n1 start of db failed with 1 (error)\n01:00 n1 decided to stop db:0 on n1\n01:20 n2 start of db done\n'
+  expect(await told(text)).toMatch(/Over: In part.* the instance on n1/)
+  expect(await told(`${text}02:00 n1 start of db done`)).toMatch(/Over: Yes/)
+})
+
+test('the plan for the dependents is told only if the recovery has not failed', async () => {
+  const text = `${crash}01:00 n1 decided to restart web on n1\n`
+  expect(await told(`${text}01:01 n1 start of db done`)).toMatch(/decided to restart web too/)
+  expect(await told(`${text}01:01 n1 start of db failed with 1 (error)`)).toMatch(/^(?!.*to restart).*affected web too/)
+})
+
+test('a failed start after a fencing counts until the cluster tries another node', async () => {
+  const text =
+    '01:00 n1 decided to move db from n3 to n1\n01:00 n1 n3 is fenced\n01:01 n1 start of db failed with 1 (error)\n'
+  expect(await told(text)).toMatch(/Over: No: the start of db on n1 failed/)
+  expect(await told(`${text}01:09 n1 decided to start db on n2`)).toMatch(/Over: The cluster chose n2 for db/)
+})
+
+test('a start of Muster without a stop before it is reported', async () => {
+  const start = '02:00 n1 started for the 2nd time, on x'
+  expect(await told(start)).toMatch(/Muster started again on n1, and no stop/)
+  expect(await told(`01:00 n1 stopped\n${start}`)).toMatch(/^What:(?!.*no stop)/)
+})
+
+test('a promotion score on which the scheduler has acted does not explain its next decision', async () => {
+  const log = journal(`00:42 pacemaker-attrd notice: Setting master-db[alpha]: (unset) -> 3000
+    00:42 pacemaker-schedulerd notice: Actions: Promote db:1 ( Unpromoted -> Promoted alpha )
+    00:48 pacemaker-schedulerd notice: Actions: Demote db:1 ( Promoted -> Unpromoted alpha )`)
+  expect(await firstLines(log)).toMatch(/demote db.* Why: Muster recognises no cause/)
+})
