@@ -130,7 +130,10 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
     `${operation(e)} had failed${optional(' at ', e.when?.includes(/\d\d:\d\d:\d\d/.exec(e.told.time ?? '')?.[0] ?? '?') ? '' : e.when)}${optional(' with "', e.reason, '"')}${optional(' (fail count ', e.count, ')')}`,
   'failure-counted': e => `${e.resource} has a fail count${optional(' of ', e.count)} on ${e.node}`,
   'failure-noted': e => `${operation(e)} has a failure on record`,
-  'operation-done': e => `${e.resource} was ${done[e.action ?? '']} on ${e.node}`,
+  'operation-done': e =>
+    e.name === 'migration'
+      ? `${e.resource} was migrated to ${e.node}`
+      : `${e.resource} was ${done[e.action ?? '']} on ${e.node}`,
   'agent-error': e =>
     `${e.unit ? `the unit ${e.unit}` : `the agent of ${e.resource ?? `guest ${e.name}`}`} on ${e.node} reported "${e.reason}"`,
   'exit-status': e => `the unit of corosync has the exit status ${e.count}`,

@@ -51,13 +51,21 @@ export function withRecordsInEffect(facts: readonly Fact[]): Fact[] {
 export function withImpliedCleanups(facts: readonly Fact[]): Fact[] {
   const failedOn = new Map<string, Set<string>>()
   const restarted = new Set<string>()
+  /** These are also probed again because their migration has failed. */
+  const migrating = new Set<string>()
   return facts.flatMap((fact): Fact | Fact[] => {
     const { kind, node, resource = '', name, program, host, told, at, order } = fact
     const failed = failedOn.get(node) ?? new Set()
     if (isFailure(fact) && !program.startsWith('pve')) failedOn.set(node, failed.add(resource))
     if (kind === 'fenced' || kind === 'started') restarted.add(node)
+    if (isFailure(fact) && fact.action?.startsWith('migrate')) migrating.add(resource)
     const isProbe = program === 'muster' && name === 'probe'
-    const forgotten = isProbe ? [resource] : kind === 'node-joined' && restarted.delete(node) ? [...failed] : []
+    const forgotten =
+      isProbe && !migrating.has(resource)
+        ? [resource]
+        : kind === 'node-joined' && restarted.delete(node)
+          ? [...failed]
+          : []
     const cleanups = forgotten
       .filter(one => failed.delete(one))
       .map((one): Fact => ({ kind: 'cleared', resource: one, node, program, host, told, at, order }))

@@ -16,7 +16,7 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
   const advice = [lasting(period, `See ${commands.votes} for the missing votes, and start or reconnect those nodes.`)]
   const meaning = [lasting(period, commands.inquorate)]
   // The log of a peer may continue after that of this node has ended.
-  const joins = end ? [] : state.all('node-joined', { node }, last.at + skew)
+  const joins = end ? [] : state.all('node-joined', { node }, last.at + (factOf(period, 'quorum-lost') ? skew : 0))
   const joined = joins.find(({ host, program }) => host !== node && program !== 'status')
   const met = `${joined?.host} saw ${node} as a member${timed('at', joined)}`
   const isRegained = joined && state.first('quorum-gained', { host: joined.host }, joined.at, joined.at)

@@ -22,7 +22,7 @@ test('a failure that keeps returning is over only for now', async () => {
   const rounds = [0, 2, 4].map(
     s => `01:0${s} n1 promote of db failed with 1 (error)\n01:0${s + 1} n2 promote of db done`,
   )
-  expect(await told(rounds.join('\n'))).toMatch(/failed again after 2 recoveries.* Over: For now/)
+  expect(await told(rounds.join('\n'))).toMatch(/failed again after its recoveries.* Over: For now/)
 })
 
 test('another instance of a clone does not replace one that could not start', async () => {
@@ -56,4 +56,17 @@ test('a promotion score on which the scheduler has acted does not explain its ne
     00:42 pacemaker-schedulerd notice: Actions: Promote db:1 ( Unpromoted -> Promoted alpha )
     00:48 pacemaker-schedulerd notice: Actions: Demote db:1 ( Promoted -> Unpromoted alpha )`)
   expect(await firstLines(log)).toMatch(/demote db.* Why: Muster recognises no cause/)
+})
+
+test('a live migration is over with its arrival, and the probe after a failed one is no cleanup', async () => {
+  const plan = '01:00 n1 decided to migrate db from n1 to n2\n'
+  expect(await told(`${plan}01:02 n2 migrate_from of db done`)).toMatch(/Over: Yes.*db was migrated to n2/)
+  const failed = `${plan}01:02 n2 migrate_from of db failed with 1 (error)\n01:03 n2 db does not run here`
+  expect(await told(failed)).toMatch(/Over: No(?!.*was cleared)/)
+})
+
+test('a promotion that was undone is no recovery', async () => {
+  const failure = 'n1 promote of db failed with 1 (error)\n'
+  const text = `01:00 ${failure}01:01 n2 promote of db done\n01:02 n2 demote of db done\n01:03 ${failure}`
+  expect(await told(text)).toMatch(/Over: No recognised line shows db promoted again/)
 })

@@ -134,7 +134,9 @@ function startsAfter(since: Fact, plans: readonly Fact[], state: State): Fact[] 
 
 /** Says where resources were started or promoted, in a clause. */
 function startedText(starts: readonly Fact[]): string {
-  const places = groupedBy(starts, ({ action, node }) => `${action === 'promote' ? 'promoted' : 'started'} on ${node}`)
+  const places = groupedBy(starts, ({ action, name, node }) =>
+    name === 'migration' ? `migrated to ${node}` : `${action === 'promote' ? 'promoted' : 'started'} on ${node}`,
+  )
   const names = (some: Fact[]) => (some.length > mostNamed ? `${some.length} resources` : namesIn(some, 'resource'))
   const clauses = [...places].map(([place, some]) => `${names(some)} ${some.length > 1 ? 'were' : 'was'} ${place}`)
   return clauses.join(', and ')

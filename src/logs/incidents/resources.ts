@@ -70,7 +70,7 @@ export const operationAccount: Narrator = (period, state, general) => {
       [
         isLoop &&
           recoveries.length <= period.relapses &&
-          claim(`It failed again after ${period.relapses} recoveries, last${timed('at', last)}.`, last),
+          claim(`It failed again after its recoveries, last${timed('at', last)}.`, last),
         recoveries.length > 1 && claim(again, ...recoveries.toReversed()),
       ],
       say`${state.first('failure-ignored', { resource }, first.at, Math.min(last.at + 5 * second, closedAt(period)))}.`,
@@ -139,11 +139,14 @@ function outcomeOf(period: Period, main: Fact, ended: Claim | undefined, state: 
   const { first, last } = period
   const { resource } = first
   const shown = stillStopped(period, state)
-  const done = state.all('operation-done', { resource }, first.at, last.at)
-  const promoted = done.find(({ action, node }) => action === 'promote' && node !== main.node)
-  const other = promoted ?? state.first('running', { resource, program: 'status' })
+  const done = state.all('operation-done', { resource }, first.at, last.at + skew)
+  const promoted = done.find(
+    one => one.action === 'promote' && one.node !== main.node && one === done.findLast(({ node }) => node === one.node),
+  )
+  const other = promoted ?? (main.action !== 'promote' && state.first('running', { resource, program: 'status' }))
+  const isClone = state.all('planned', { resource }).some(({ instance }) => instance)
   const partly = say`In part: ${promoted}. No recognised line shows it running on ${last.node} again.`
-  const again = `${resource} ${{ promote: 'promoted again', migration: 'migrated', stop: 'recovered' }[last.action ?? ''] ?? 'running again'}`
+  const again = `${resource} ${{ promote: 'promoted again', migration: 'migrated', stop: 'recovered' }[last.action ?? ''] ?? `running again${isClone ? ` on ${last.node}` : ''}`}`
   const awaited = last.action === 'probe' ? `a cleanup, until which ${resource} may be kept off ${last.node}` : again
   return [
     shown && other && claim(`In part: ${describe(other)}, and an instance is still ${shown.reason}.`, other, shown),
@@ -168,7 +171,7 @@ function lostInstance({ first, facts, end }: Period, state: State): Fact | undef
         .all(['operation-done', 'running', 'cleared'], { resource, node: failed.node }, failed.at)
         .filter(({ order }) => order > failed.order)
     : []
-  return end?.node === failed?.node || plans.some(({ to }) => to) || later.some(({ action }) => action !== 'stop')
+  return end?.node.startsWith('node ') || plans.some(({ to }) => to) || later.some(({ action }) => action !== 'stop')
     ? undefined
     : failed
 }

@@ -25,6 +25,8 @@ test.each([
   ['it has migrated', `${started}00:59 n1 decided to migrate db from n1 to n2\n${stopped}`],
   ['the log of a member is missing', `00:00 n1 n3 (node 3) has joined\n${started + stopped}`],
   ['another instance may run', `00:59 n1 decided to stop db:0 on n1\n${stopped}`],
+  ['it was never promoted', `${started}00:50 n1 decided to migrate db from n1 to n2\n00:51 n2 stop of db done`],
+  ['the log of its new node ends early', `${started}00:59 n1 decided to move db from n1 to n2\n${stopped}`],
   ['it was deleted', `${started}00:59 n1 decided to stop db on n1: it is no longer configured\n${stopped}`],
   ['a probe has found it', `${promoted}01:00 n1 process start 2 on x\n01:02 n1 db runs here, promoted`],
 ])('no outage is told if %s', async (_, text) => {

@@ -1,4 +1,4 @@
-import { type Fact, isOfFenceDevice } from '../facts/fact.ts'
+import { type Fact, isOfFenceDevice, lastTime, second } from '../facts/fact.ts'
 import { endsAll } from '../facts/placements.ts'
 import { pacemaker } from '../facts/wordings/pacemaker.ts'
 import { groupedBy } from '../grouped.ts'
@@ -33,8 +33,26 @@ export function outagesIn(state: State): Outage[] {
     // The other instances of a clone may have been started before the logs begin.
     const stop = lastEnd(history, 'start', own.some(({ instance }) => instance) ? nodes : [])
     const since = stop ?? (own.at(-1)?.program === 'status' ? undefined : lastEnd(history, 'promote', []))
-    return since ? { resource, role: stop ? 'running' : 'promoted', since } : []
+    return since && !mayBeUnlogged(resource, since, state)
+      ? { resource, role: stop ? 'running' : 'promoted', since }
+      : []
   })
+}
+
+/** Whether the log of a node that was last chosen for a resource, or had yet to probe it, ends too early to show the result. */
+function mayBeUnlogged(resource: string, since: Fact, state: State): boolean {
+  const decisions = state.all(['planned', 'operation-begun'], { resource })
+  const last = decisions.filter(({ at }) => at > (decisions.at(-1)?.at ?? 0) - second)
+  const kept = last.filter(
+    one => !last.some(({ action, order, instance }) => action === 'Stop' && !instance && order > one.order),
+  )
+  const chosen = kept.flatMap(({ action, to, node }) => (action === 'Stop' || action === 'Demote' ? [] : (to ?? node)))
+  const endOf = (facts: readonly Fact[]) => facts.reduce((end, one) => Math.max(end, lastTime(one)), -Infinity)
+  const nodes = since.kind === 'started' ? [since.node] : chosen.filter(node => since.resource || node !== since.node)
+  const awaited =
+    since.kind === 'started' ? since : kept.findLast(({ action }) => /^(?:start|promote)$/i.test(action ?? ''))
+  const needed = Math.max((state.facts.at(-1)?.at ?? 0) - second, (awaited?.at ?? -Infinity) + second)
+  return nodes.some(host => endOf(state.all('any', { host })) < needed)
 }
 
 /** Returns the resource that a line shows as deleted from the configuration. */
@@ -50,7 +68,7 @@ function lastEnd(history: readonly Fact[], action: 'start' | 'promote', assumed:
   for (const fact of history) {
     const { kind, node, to } = fact
     if (kind === 'planned') {
-      if (fact.action === 'Migrate' && to) holders.add(to)
+      if (fact.action === 'Migrate' && to && action === 'start') holders.add(to)
       // A decision shows where the resource was when the logs began.
       else if (!ended.has(node) && (action === 'start' || fact.action === 'Demote')) holders.add(node)
     } else if (fact.action === action || (kind === 'running' && (action === 'start' || fact.value))) holders.add(node)

@@ -29,6 +29,7 @@ export const muster: Wordings = {
       'operation-failed',
       /(?:on <node>, )?the (?<action>monitor) of <resource> (?<reason>found it (?:promoted|running, unpromoted)).*/,
     ),
+    line('operation-done', /migrate_from of <resource> done/, { action: 'start', name: 'migration' }),
     line('running', /the monitor of <resource> succeeds again/),
     line('running', /<resource> runs here(?:, (?<value>promoted))?/, { name: 'probe' }),
     line('cleared', /<resource> does not run here/, { name: 'probe' }),
