@@ -176,7 +176,7 @@ function lostInstance({ first, facts, end }: Period, state: State): Fact | undef
     : failed
 }
 
-/** A status bears only on the last failure of a resource, and not on one after whose recovery it was stopped anew. */
+/** A status bears only on the last failure of a resource, and not on one after whose recovery it was stopped again. */
 function stillStopped(period: Period, state: State): Fact | undefined {
   const { end } = period
   const { resource, order } = period.last

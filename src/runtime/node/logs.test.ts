@@ -44,7 +44,19 @@ function plannedAfter(onAlpha: Results, onBeta: Results, { settings, resources }
 
 const started = [job('web', 'start'), 0] as const
 const failed = [job('web', 'monitor', { interval: 1_000 }), 1] as const
-const isRead = (text: string): boolean => factIn({ program: 'muster', said: text }) !== undefined
+/** Every transition here starts the fence device, so only one test looks at that line. */
+const deviceStart = 'decided to start power on alpha'
+const isRead = (text: string): boolean =>
+  text !== deviceStart && factIn({ program: 'muster', said: text }) !== undefined
+
+test('the decision to start a resource is logged and read', () => {
+  expect(linesOf(decisionLog, planned(started))).toContain(deviceStart)
+  expect(factIn({ program: 'muster', said: deviceStart })).toMatchObject({
+    action: 'start',
+    resource: 'power',
+    node: 'alpha',
+  })
+})
 
 test('a transition is logged once, with the failure on another node and the reason for the move', () => {
   const lines = linesOf(decisionLog, planned(started, failed), planned(started, failed))
