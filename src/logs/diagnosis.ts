@@ -10,6 +10,7 @@ import { incidentsIn } from './incidents/incidents.ts'
 import { sentence } from './incidents/sentences.ts'
 import { lastingOutages, lastState } from './incidents/summary.ts'
 import { type Checked, check } from './state/claims.ts'
+import { outagesIn } from './state/outages.ts'
 import { State } from './state/state.ts'
 import { ringTellers, type Teller } from './tellers.ts'
 import type { Statement } from './told.ts'
@@ -49,7 +50,8 @@ export function diagnose(tellers: readonly Teller[], present: Present = {}): Dia
   const logged = files.flatMap(({ facts }) => withWriters(facts, writers))
   const { facts, ids, offsets } = timelineOf(logged, presentFacts(present))
   const state = new State(facts)
-  const { incidents, unexplained } = incidentsIn(state)
+  const outages = outagesIn(state)
+  const { incidents, unexplained } = incidentsIn(state, outages)
   const answers = incidents.map(one => answerOf(one, state))
   const hostOf = ({ node, known, logs }: Teller) => logs[0]?.host ?? (known ? ids.get(node) : undefined)
   const gravest = incidents[0]?.path[0].period
@@ -64,7 +66,7 @@ export function diagnose(tellers: readonly Teller[], present: Present = {}): Dia
     state: check(state, lastState(state)),
     outages: check(
       state,
-      lastingOutages(state, gravest?.aspect === 'operation' && !gravest.end ? gravest.first.resource : undefined),
+      lastingOutages(outages, gravest?.aspect === 'operation' && !gravest.end ? gravest.first.resource : undefined),
     ),
     events: eventsIn(facts, ids),
     timeline: facts.filter(one => !isMarker(one)).map(({ tail, ...fact }, order) => ({ ...fact, order })),

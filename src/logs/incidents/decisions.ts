@@ -23,7 +23,7 @@ export const planAccount: Narrator = (period, state) => {
   const facts = ofServices(period.facts).filter(one => !isWithdrawn(one, period, state))
   const plan = facts.find(({ to }) => to !== undefined) ?? facts[0] ?? period.first
   const { at, host, why, resource } = plan
-  const rest = latestOfEach(facts).filter(one => one.resource !== resource)
+  const rest = distinctBy(facts, one => one.resource).filter(one => one.resource !== resource)
   const disabled = rest.find(one => one.why !== why && one.why?.includes('target-role'))
   const others = actionsIn(rest)
   const cause = causeOfDecision(plan, state)
@@ -74,11 +74,10 @@ export const planAccount: Narrator = (period, state) => {
         isRedefinition(plan) && `Check the change of the parameters of ${resource}.`,
         !cause && !why && open(next, plan),
         !end &&
-          cause?.aspect === 'switched-off' &&
-          cause.first.name === 'standby' &&
+          setting?.first.name === 'standby' &&
           plan.action === 'Stop' &&
           !plan.instance &&
-          lasting(cause, `No other node was chosen for ${resource}. ${lookUp}`, plan),
+          lasting(setting, `No other node was chosen for ${resource}. ${lookUp}`, plan),
       ],
     ],
     evidence: [trigger, saved, ...evidence],
@@ -88,11 +87,11 @@ export const planAccount: Narrator = (period, state) => {
 /** Whether a move was replaced by a stop before anything had failed. */
 function isWithdrawn({ to, resource, at }: Fact, { facts }: Period, state: State): boolean {
   const last = to && facts.findLast(one => one.resource === resource)
-  return !!last && last.action === 'Stop' && !state.first(['operation-failed', 'node-shutdown'], {}, at, last.at)
-}
-
-export function latestOfEach(plans: readonly Fact[]): Fact[] {
-  return [...new Map(plans.map(one => [one.resource, one])).values()]
+  return (
+    !!last &&
+    last.action === 'Stop' &&
+    !state.first(['operation-failed', 'operation-timeout', 'node-shutdown'], {}, at, last.at)
+  )
 }
 
 /** Lists decisions by their action, as in "move a and b and stop c". */

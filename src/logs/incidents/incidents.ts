@@ -1,6 +1,6 @@
 import { areLoggedTogether, type Fact, minute, second, skew } from '../facts/fact.ts'
 import { type Aspect, ranking } from '../state/aspects.ts'
-import { outagesIn } from '../state/outages.ts'
+import type { Outage } from '../state/outages.ts'
 import type { Period } from '../state/periods.ts'
 import { aftermath, type State } from '../state/state.ts'
 import { type Account, type Severity, severities } from './account.ts'
@@ -27,7 +27,10 @@ const burst = 2 * minute
 const day = 24 * 60 * minute
 
 /** Groups the periods of a state into incidents, which are sorted by severity, then by aspect, and then the latest first. */
-export function incidentsIn(state: State): { readonly incidents: Incident[]; readonly unexplained: number } {
+export function incidentsIn(
+  state: State,
+  outages: readonly Outage[],
+): { readonly incidents: Incident[]; readonly unexplained: number } {
   const accounts = new Map<Period, Account>()
   function explain(period: Period): Account {
     const account = accounts.get(period) ?? accountOf(period, state, narrators[period.aspect])
@@ -58,7 +61,7 @@ export function incidentsIn(state: State): { readonly incidents: Incident[]; rea
         owners.set(period, owner ?? candidate)
   }
   return {
-    incidents: outageFirst(presentFirst(incidents), state),
+    incidents: outageFirst(presentFirst(incidents), outages, state),
     unexplained: state.periods(ranking).length - candidates.length,
   }
 }
@@ -91,8 +94,8 @@ function presentFirst(incidents: Incident[]): Incident[] {
 }
 
 /** The decision that has left a resource stopped everywhere comes first, if all graver incidents had ended before it. */
-function outageFirst(incidents: Incident[], state: State): Incident[] {
-  const stops = outagesIn(state).flatMap(({ resource }) => state.all('planned', { resource }).slice(-1))
+function outageFirst(incidents: Incident[], outages: readonly Outage[], state: State): Incident[] {
+  const stops = outages.flatMap(({ resource }) => state.all('planned', { resource }).slice(-1))
   const isStop = (one: Fact) => one.action === 'Stop' && stops.includes(one)
   const index = incidents.findIndex(
     ({ path: [{ period, cause }] }) => cause?.aspect !== 'shutdown' && period.facts.some(isStop),

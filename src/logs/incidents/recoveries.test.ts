@@ -25,12 +25,14 @@ test('a failure that keeps returning is over only for now', async () => {
   expect(await told(rounds.join('\n'))).toMatch(/failed again after its recoveries.* Over: For now/)
 })
 
-test('another instance of a clone does not replace one that could not start', async () => {
-  const text =
-    '01:00 n1 start of db failed with 1 (error)\n01:00 n1 decided to stop db:0 on n1\n01:20 n2 start of db done\n'
-  expect(await told(text)).toMatch(/Over: In part.* the instance on n1/)
-  expect(await told(`${text}02:00 n1 start of db done`)).toMatch(/Over: Yes/)
-})
+test.each(['start', 'monitor'])(
+  'another instance of a clone does not replace one whose %s has failed',
+  async action => {
+    const text = `01:00 n1 ${action} of db failed with 1 (error)\n01:00 n1 decided to stop db:0 on n1\n01:20 n2 start of db done\n`
+    expect(await told(text)).toMatch(/Over: In part.* the instance on n1/)
+    expect(await told(`${text}02:00 n1 start of db done`)).toMatch(/Over: Yes/)
+  },
+)
 
 test('the plan for the dependents is told only if the recovery has not failed', async () => {
   const text = `${crash}01:00 n1 decided to restart web on n1\n`
@@ -69,4 +71,18 @@ test('a promotion that was undone is no recovery', async () => {
   const failure = 'n1 promote of db failed with 1 (error)\n'
   const text = `01:00 ${failure}01:01 n2 promote of db done\n01:02 n2 demote of db done\n01:03 ${failure}`
   expect(await told(text)).toMatch(/Over: No recognised line shows db promoted again/)
+})
+
+test.each([
+  'Result of migrate_from operation for db on alpha: ok',
+  'Operation db_migrate_from_0: ok (node=alpha, call=9, rc=0, cib-update=4, confirmed=true)',
+])('Pacemaker ends a live migration with "%s"', async result => {
+  const log = journal(`01:00 pengine notice: Migrate db (Started beta -> alpha)\n01:02 crmd notice: ${result}`)
+  expect(await firstLines(log)).toMatch(/Over: Yes.*db was migrated to alpha/)
+})
+
+test('a failure with a result is told before one that only a fail count shows', async () => {
+  const log = journal(`01:00 pacemaker-attrd notice: Setting fail-count-db#start_0[beta]: (unset) -> INFINITY
+    01:03 pacemaker-controld error: Result of start operation for db on alpha: Timed Out after 3s`)
+  expect(await firstLines(log)).toMatch(/start of db on alpha timed out/)
 })

@@ -59,16 +59,7 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const unfenced = `No recognised line shows a fencing: unless ${absent} is down or has stopped its resources, they run twice.`
   const isSafe =
     back ?? state.first('fenced', {}, from - minute) ?? state.causeAmong('shutdown', absent, from, 10 * minute)
-  const own =
-    since.by === 'a human'
-      ? state.all(['node-lost', 'node-joined', 'started'], { host: absent }, -Infinity, from).at(-1)
-      : undefined
-  const isKept = ({ resource }: Fact) =>
-    state.all('operation-done', { resource, node: absent }, -Infinity, from).at(-1)?.action !== 'stop'
-  const survived =
-    own?.kind === 'node-lost' &&
-    state.first('node-lost', { node: absent }, own.at - minute / 4, own.at + minute / 4) &&
-    (starts.length === 0 || starts.some(isKept))
+  const survived = since.by === 'a human' ? signOfSurvival(since, starts, state) : undefined
   const doubt = `But ${absent} kept running after its loss: unless it was then really switched off, or stopped its resources, they ran twice.`
   const mayRunTwice = survived ? !back : since.kind === 'node-lost' && starts.length > 0 && !isSafe
   const unmanaged = state
@@ -92,10 +83,20 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
       say`${removed}${timed('at', removed)}.`,
       absent && { ...unless(['node-joined', { node: absent }, from + second], away, since), open: true },
     ],
-    survived ? claim(doubt, own) : mayRunTwice && unless(['fenced', {}, from - minute], unfenced, since),
+    survived ? claim(doubt, survived) : mayRunTwice && unless(['fenced', {}, from - minute], unfenced, since),
     !end && claim(`${absent} was in maintenance, so the cluster does not recover what ran there.`, unmanaged?.first),
   ]
   return { end, outcome, evidence: [...starts, back] }
+}
+
+/** Finds the line by which a node that was confirmed to be off had outlived its loss, unless it had stopped what was then started. */
+function signOfSurvival({ node, at }: Fact, starts: readonly Fact[], state: State): Fact | undefined {
+  const last = state.all(['node-lost', 'node-joined', 'started'], { host: node }, -Infinity, at).at(-1)
+  const isMutual =
+    last?.kind === 'node-lost' && state.first('node-lost', { node }, last.at - minute / 4, last.at + minute / 4)
+  const isKept = ({ resource }: Fact) =>
+    state.all('operation-done', { resource, node }, -Infinity, at).at(-1)?.action !== 'stop'
+  return isMutual && (starts.length === 0 || starts.some(isKept)) ? last : undefined
 }
 
 /** Says where the resources were started that a node gave up when it lost quorum. */

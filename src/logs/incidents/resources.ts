@@ -7,7 +7,7 @@ import { closedAt, factOf, type Period } from '../state/periods.ts'
 import { aftermath, type State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { cleanUp, commandsFor, isOfProxmox, testDevice } from './commands.ts'
-import { actionsIn, isRedefinition, latestOfEach } from './decisions.ts'
+import { actionsIn, isRedefinition } from './decisions.ts'
 import {
   claim,
   isKnownFault,
@@ -47,7 +47,7 @@ export const operationAccount: Narrator = (period, state, general) => {
   const decided = recoveries.flatMap(({ at, node }) =>
     state.all('planned', {}, at, at + second).filter(one => one.node === node || one.action === 'Restart'),
   )
-  const dependents = latestOfEach(decided).filter(
+  const dependents = distinctBy(decided, one => one.resource).filter(
     one => one.resource !== resource && one.action !== 'Recover' && !isOfFenceDevice(one),
   )
   const isLoop = period.relapses > 1 && !period.repair && bans.length === 0
@@ -140,9 +140,7 @@ function outcomeOf(period: Period, main: Fact, ended: Claim | undefined, state: 
   const { resource } = first
   const shown = stillStopped(period, state)
   const done = state.all('operation-done', { resource }, first.at, last.at + skew)
-  const promoted = done.find(
-    one => one.action === 'promote' && one.node !== main.node && one === done.findLast(({ node }) => node === one.node),
-  )
+  const promoted = distinctBy(done, ({ node }) => node).find(one => one.action === 'promote' && one.node !== main.node)
   const other = promoted ?? (main.action !== 'promote' && state.first('running', { resource, program: 'status' }))
   const isClone = state.all('planned', { resource }).some(({ instance }) => instance)
   const partly = say`In part: ${promoted}. No recognised line shows it running on ${last.node} again.`
@@ -158,13 +156,14 @@ function outcomeOf(period: Period, main: Fact, ended: Claim | undefined, state: 
   ]
 }
 
-/** Finds a clone's instance that was stopped for good after its start had failed. The start of another one does not replace it. */
+/** Finds a clone's instance that was stopped for good after its start or monitor had failed. The start of another one does not replace it. */
 function lostInstance({ first, facts, end }: Period, state: State): Fact | undefined {
   const { resource } = first
   const plans = state.all('planned', { resource }, first.at, end?.at)
   const failed = facts.findLast(
     ({ action, node }) =>
-      action === 'start' && plans.some(one => one.node === node && one.instance && one.action === 'Stop'),
+      (action === 'start' || action === 'monitor') &&
+      plans.some(one => one.node === node && one.instance && one.action === 'Stop'),
   )
   const later = failed
     ? state
@@ -181,12 +180,11 @@ function stillStopped(period: Period, state: State): Fact | undefined {
   const { end } = period
   const { resource, order } = period.last
   const hasLater = state.periods('operation').some(({ first }) => first.resource === resource && first.order > order)
-  return end &&
-    (hasLater ||
-      (!lostInstance(period, state) &&
-        state.all('planned', { resource }, end.at + skew).some(one => one.action === 'Stop')))
-    ? undefined
-    : state.first('not-running', { resource })
+  const isStoppedAgain =
+    end &&
+    !lostInstance(period, state) &&
+    state.all('planned', { resource }, end.at + skew).some(one => one.action === 'Stop')
+  return (end && hasLater) || isStoppedAgain ? undefined : state.first('not-running', { resource })
 }
 
 function remediesFor(period: Period, main: Fact, bans: readonly Period[], state: State): Candidate[] {
@@ -255,8 +253,11 @@ function failureOf(reports: readonly Fact[]): Claim {
   const weight = ({ kind, span, reason = '', why = '' }: Fact) =>
     (span ? 2_000 : kind === 'operation-timeout' ? 1_000 : kind === 'failure-on-record' ? -3 : 0) +
     (reason + why).length
-  // A fail count has no result.
-  const earliest = all.find(({ kind, reason }) => kind !== 'failure-on-record' || reason) ?? all[0]
+  // A failure that is known only from its fail count has no result to tell.
+  const withResult = new Set(
+    all.flatMap(({ kind, reason, node }) => (kind === 'operation-timeout' || reason ? node : [])),
+  )
+  const earliest = all.find(({ node }) => withResult.has(node)) ?? all[0]
   const best = all.filter(({ node }) => node === earliest?.node).reduce((a, b) => (weight(b) > weight(a) ? b : a))
   const others = distinctBy(all, ({ node }) => node).filter(({ node }) => node !== best.node)
   const also = others.length > 0 ? ` (and failed on ${nodeList(others.map(({ node }) => node))} too)` : ''

@@ -6,7 +6,7 @@ import { timeSince } from '../facts/records.ts'
 import { isRefusalOfDrbd } from '../facts/storage.ts'
 import { groupedBy } from '../grouped.ts'
 import type { Passage } from '../state/claims.ts'
-import { outagesIn } from '../state/outages.ts'
+import type { Outage } from '../state/outages.ts'
 import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
 import { claim, clockOf, namesIn, open, quoting, say } from './sentences.ts'
@@ -32,8 +32,8 @@ export function lastState(state: State): Passage {
 }
 
 /** Names the resources that are left without a node or a promoted instance, except one of which an answer says so already. */
-export function lastingOutages(state: State, told: string | undefined): Passage {
-  const outages = outagesIn(state).filter(({ resource }) => resource !== told)
+export function lastingOutages(all: readonly Outage[], told: string | undefined): Passage {
+  const outages = all.filter(({ resource }) => resource !== told)
   return [...groupedBy(outages, ({ role }) => role)].map(([role, some]) => {
     const ends = some.map(({ since }) => since).sort((a, b) => b.order - a.order)
     const names = listed(

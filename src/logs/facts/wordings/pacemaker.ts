@@ -27,6 +27,10 @@ export const pacemaker: Wordings = {
       'operation-done',
       /Result of (?<action>start|stop|promote|demote) operation for <resource> on <node>: (?:0 \()?(?:ok|OK)\b/,
     ),
+    line('operation-done', /Operation <resource>_migrate_from_0: ok \(node=<node>/, {
+      action: 'start',
+      name: 'migration',
+    }),
     line('operation-done', /Result of migrate_from operation for <resource> on <node>: (?:0 \()?(?:ok|OK)\b/, {
       action: 'start',
       name: 'migration',
