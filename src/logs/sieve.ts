@@ -78,10 +78,14 @@ function bounded(line: string): string {
   return line.length > longestLine ? line.slice(0, longestLine + 1) : line
 }
 
-/** The prefixes of syslog and the journal, and of pacemaker.log in 2.0 or later and in 1.1. Each captures host and program. */
+/**
+ * The prefixes of syslog and the journal, and of pacemaker.log in 2.0 or later and in 1.1. Each captures host and program. Their length
+ * is tested afterwards, since a counted repetition takes twice the time.
+ */
 const prefix = new RegExp(
-  String.raw`^${logTime} (?:([\w.-]{1,80} [^\s:[]{1,120})(?:\[\d+\])?: |([\w.-]{1,80} [\w-]{1,40}) *\[\d+\] +\([\w@.:-]+\)\s|\[\d+\] ([\w.-]{1,80} +[\w-]{1,40}): )`,
+  String.raw`^${logTime} (?:([\w.-]+ [^\s:[]+)(?:(?:\[\d+\])?: | *\[\d+\] +\([\w@.:-]+\)\s)|\[\d+\] ([\w.-]+ +[\w-]+): )`,
 )
+const longestWriter = 200
 /** Detects the damage that `plainLine` and `linesOf` repair before a line is parsed. */
 function isDamaged(text: string): boolean {
   return text.includes('\0') || text.includes('\u00a0') || text.includes('\\[')
@@ -111,8 +115,8 @@ function uses(): Classifier {
     const uncoloured = bytes ? raw : withoutEscapes(raw)
     const line = (uncoloured.startsWith('{') && fromJournal(uncoloured)) || uncoloured
     const found = raw.length > longestLine ? null : prefix.exec(line)
-    const writer = found?.[1] ?? found?.[2] ?? found?.[3]
-    if (!found || writer === undefined) return 'unknown'
+    const writer = found?.[1] ?? found?.[2]
+    if (!found || writer === undefined || writer.length > longestWriter) return 'unknown'
     const isPlain = bytes && line === raw
     if (!isPlain && isDamaged(line)) return 'unknown'
     if (!isPlain && lost.test(line)) return 'some'

@@ -103,13 +103,18 @@ function wordedFact({ program, said, level }: ProgramLine, brief: string, detail
     if (!found) continue
     if (kind === undefined) return undefined
     const { groups = {} } = found
-    const captured = Object.entries({
-      resource: /\(([^:)]+)/.exec(program)?.[1],
-      value: /^node-(?:joined|lost)/.test(kind) ? /^nodeid=(\d+) /.exec(detail)?.[1] : undefined,
-      tail: [groups.node, groups.to, groups.by].find(name => name && said.endsWith(name)),
-    }).concat(Object.entries(groups))
-    const details = captured.flatMap(([name, text]) => (text ? [[name, quoted(balanced(text))]] : []))
-    return { kind, ...fixed, ...Object.fromEntries(details) }
+    const stated: Record<string, string> = { kind, ...fixed }
+    const capture = (name: string, text: string | undefined) => {
+      if (text) stated[name] = quoted(balanced(text))
+    }
+    capture('resource', /\(([^:)]+)/.exec(program)?.[1])
+    if (/^node-(?:joined|lost)/.test(kind)) capture('value', /^nodeid=(\d+) /.exec(detail)?.[1])
+    capture(
+      'tail',
+      [groups.node, groups.to, groups.by].find(name => name && said.endsWith(name)),
+    )
+    for (const name in groups) capture(name, groups[name])
+    return { ...stated, kind }
   }
   const kind = level ?? (errors === 'worded' && complaint.test(said) ? 'error' : undefined)
   if (!kind || brief === '' || errors === 'ignored' || (kind === 'warning' && errors !== 'stated')) return undefined
@@ -142,7 +147,7 @@ function quoted(bytes: string): string {
 
 /** The result `1 (unknown error)` leaves a parenthesis that nothing opens. */
 function balanced(text: string): string {
-  return text.split('(').length < text.split(')').length ? text.replace(')', '') : text
+  return text.includes(')') && text.split('(').length < text.split(')').length ? text.replace(')', '') : text
 }
 
 export function utf8(bytes: string): string {
