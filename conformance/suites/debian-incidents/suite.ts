@@ -2,9 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { packageRoot } from '../../../src/specs/load.ts'
-import { command } from '../../lab/command.ts'
+import { muster } from '../../../src/testing/muster.ts'
 import type { SuiteResult } from '../suite.ts'
 import { type Expected, expected } from './expected.ts'
 
@@ -41,8 +40,8 @@ export async function debianIncidents(): Promise<SuiteResult> {
 /** Returns the first five lines of the answer as one. */
 async function answerTo(folder: string): Promise<string> {
   const files = readdirSync(folder).map(name => path.join(folder, name))
-  const { output } = await command([process.execPath, mainProgram, 'explain', ...files.sort()])
-  return output.split('\n').slice(0, 5).join(' ').replace(/\s+/g, ' ')
+  const { stdout, stderr } = await muster('explain', ...files.sort())
+  return `${stdout}${stderr}`.trim().split('\n').slice(0, 5).join(' ').replace(/\s+/g, ' ')
 }
 
 function differences(answer: string, { fault, has, never }: Expected): string[] {

@@ -1,9 +1,8 @@
-import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { diagnose } from '../../../src/logs/diagnosis.ts'
 import { reportDiagnosis } from '../../../src/logs/report/text.ts'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { muster } from '../../../src/testing/muster.ts'
 import type { SuiteResult } from '../suite.ts'
 import { logSourcesIn } from './log-sources.ts'
 
@@ -39,13 +38,18 @@ export async function reportedCases(
   return { played: cases.length, looks, failures, leftOut: [] }
 }
 
-/** A single log is explained in this process, which spares loading the specs each time. */
+/** A case runs in this process, since starting Muster takes longer than most answers. */
 async function outputOf(args: readonly string[], folder: string): Promise<string> {
   const [verb, file = '', ...more] = args
   // The second corpus also has patterns for the verdict.
   if (verb === 'conform' && file.endsWith('.log') && more.length === 0 && path.basename(folder) === 'incidents')
     return reportDiagnosis(diagnose(await logSourcesIn([path.join(folder, file)])), true)
-  const main = path.join(packageRoot(), 'dist/src/cli/main.js')
-  const run = spawnSync(process.execPath, [main, ...args], { cwd: folder, encoding: 'utf8', timeout: 120_000 })
-  return `${run.stdout} ${run.stderr}`
+  const before = process.cwd()
+  process.chdir(folder)
+  try {
+    const { stdout, stderr } = await muster(...args)
+    return `${stdout} ${stderr}`
+  } finally {
+    process.chdir(before)
+  }
 }
