@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ResourcesStatus } from '../runtime/resources/status.ts'
-import { resourcesLine, resourcesText } from './resources-text.ts'
+import { failedOperationText, resourcesLine, resourcesText } from './resources-text.ts'
 
 const trial = { agent: 'ocf:muster:Trial', on: [], doing: [], failures: [] }
 const status: ResourcesStatus = {
@@ -92,4 +92,10 @@ test('clones and groups are nested, with roles and marks; agent output stays on 
     ...['', 'Failed Resource Actions (muster resource cleanup RESOURCE clears them):'],
     ...['  * sql: monitor timed out on beta (interval 0.5s, fail count 2): no\\x1b[2J', ''],
   ])
+})
+
+test('only a monitor without an interval is called a probe', () => {
+  const failure = { node: 'alpha', count: 0, result: 'monitor failed with 1', reason: '' }
+  expect(failedOperationText({ ...failure, interval: 0 })).toContain('(probe)')
+  expect(failedOperationText({ ...failure, interval: 2_000 })).toContain('(interval 2s, fail count 0)')
 })

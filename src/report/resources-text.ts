@@ -66,7 +66,8 @@ function attributeLine({ name, attributes = {} }: NodeStatus): readonly string[]
 export function failedOperationText({ node, interval, count, at, result, reason }: FailedOperation): string {
   const details = [
     ...(interval > 0 ? [`interval ${interval / 1000}s`] : []),
-    count > 0 ? `fail count ${count >= 1_000_000 ? 'INFINITY' : count}` : 'probe',
+    // The record of a recurring monitor can outlast its fail count.
+    count > 0 || interval > 0 ? `fail count ${count >= 1_000_000 ? 'INFINITY' : count}` : 'probe',
   ]
   return `${result} on ${node}${at ? ` at ${at}` : ''} (${details.join(', ')})${reason && `: ${printable(reason)}`}`
 }
