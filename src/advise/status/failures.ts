@@ -12,6 +12,7 @@ import { type Instance, isAiling, isIntended, isPromoted, isStopped, type View }
 export const staysStopped = 'its instance there stays stopped'
 
 const stopped = 'it is stopped'
+const unmanagedRole = 'The cluster promotes none while it does not manage the resource.'
 const mostInstances = 256
 /** If the monitors of more resources than this time out on one node, the node is the likely cause. */
 const mostAlone = 2
@@ -127,8 +128,11 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
     }
   const isMeant = own.some(isIntended)
   const mayKeepRoleVacant = task === 'promote' || (task === 'demote' && !healthy.includes(node))
-  if (mayKeepRoleVacant && own.some(one => one.set?.promotable) && !own.some(isPromoted) && !isMeant)
-    return { severity: 'error', effect: 'no instance of it is promoted' }
+  const isVacant = mayKeepRoleVacant && own.some(one => one.set?.promotable) && !own.some(isPromoted)
+  if (isVacant && !own.some(({ words }) => /disabled|target-role/.test(words)))
+    return isMeant
+      ? { severity: 'open', effect: 'no instance of it is shown as promoted', now: unmanagedRole }
+      : { severity: 'error', effect: 'no instance of it is promoted' }
   if (own.some(one => one.words.includes('failure ignored')))
     return { severity: 'open', now: 'on-fail=ignore makes the cluster show it as running, so it may be down.' }
   if (/DEGRADED/i.test(failure.outcome)) return { severity: 'open', now: 'It runs, but its agent finds it degraded.' }

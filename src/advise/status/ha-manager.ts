@@ -12,21 +12,28 @@ interface Output {
 const working =
   /^((?:service|lrm|master) \S+) \((?:[\w.-]+, )?(started|starting|disabled|migrate|relocate|active|idle)[,)]|^(fencing) (armed)/
 
+const stale = /^\S+ \S+ \(old timestamp.*, (.*)\)$/
+const day = 86_400_000
+/** Begins the sentence about a manager whose last report is over a week older than those of the others. */
+export const standing = 'By its timestamp, it has been silent'
+
 /**
  * Compares the outputs of `ha-manager status`. The result qualifies the problem of a guest or manager that another output of its
  * cluster shows in another state: it is past if that output is later, and possibly over if their order is unknown.
  */
-export function comparerOf(lines: readonly Line[]): (at: Line, problem: Trouble) => Trouble | [] {
+export function comparerOf(lines: readonly Line[]): (at: Line, found: Trouble) => Trouble | [] {
   const outputs = outputsOf(lines)
   const shown = new Map<string, { readonly state: string; readonly output: Output }>()
   for (const [at, output] of outputs) {
     const [, subject = '', state] = working.exec(at.text)?.filter(Boolean) ?? []
     if (state && !(output.time < (shown.get(subject)?.output.time ?? Number.NaN))) shown.set(subject, { state, output })
   }
-  return (at, problem) => {
+  return (at, found) => {
     const own = outputs.get(at)
     // Disarming freezes every guest, and is reported once.
     if (own?.isDisarmed && at.text.endsWith(', freeze)')) return []
+    const days = Math.floor(((own?.time ?? 0) - (dateIn(stale.exec(at.text)?.[1] ?? '') ?? Number.NaN)) / day)
+    const problem = days >= 7 ? { ...found, meaning: `${found.meaning} ${standing} for ${days} days.` } : found
     const other = problem.severity !== 'note' && shown.get(/^fencing|^\S+ \S+/.exec(at.text)?.[0] ?? '')
     if (!own || !other || other.output.time < own.time || !isSameCluster(own, other.output)) return problem
     // A guest whose start fails is starting at each retry, and one that is disabled still does not run.

@@ -15,9 +15,9 @@ const longestQuote = 300
 const markedError =
   /^(?:[^\s"']{1,80} ){0,6}?\[?(?:[\w.-]{1,40}: ?)?(?:ERROR|[Ee]rror|FATAL|[Ff]atal|CRIT(?:ICAL)?)[:\]]|^(?:[\w.-]{1,40}: )?(?:[Uu]nable to|[Cc]ould not|[Cc]annot|[Ff]ailed to) \w/
 const mostUnknown = 3
-/** pcs prints these after the errors themselves, or about pcsd, which the cluster does not need. */
+/** pcs prints these after the errors themselves, or about pcsd, which the cluster does not need. The last is the heading of a stream. */
 const routine =
-  /^Error: Errors have occurred, therefore|^Warning: Unable to read the known-hosts file: No such|^error: (?:Either configure some|NOTE: Clusters with shared)|^\S+ Unable to authenticate$/
+  /^Error: Errors have occurred, therefore|^Warning: Unable to read the known-hosts file: No such|^error: (?:Either configure some|NOTE: Clusters with shared)|^\S+ Unable to authenticate$|^(?:[Ss]tandard|[Ss]td) error:(?: \((?:empty|none)\))?$/
 
 /** Whether a line of an output is a known message, or is marked as an error. */
 export function isMessage(text: string): boolean {

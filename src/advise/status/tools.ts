@@ -1,6 +1,6 @@
 import { shellWord } from '../../core/shell.ts'
 import { meaningOfResult } from '../../formats/agent-results.ts'
-import { comparerOf } from './ha-manager.ts'
+import { comparerOf, standing } from './ha-manager.ts'
 import { withMeaning } from './messages.ts'
 import { about, type Line, type StatusText, type Topic, type Trouble, trouble } from './trouble.ts'
 import { unitsIn } from './units.ts'
@@ -244,9 +244,10 @@ export function toolTroubles(
     const found = troubleIn(at, inactive, isComplete)
     return found ? compared(at, found) : []
   })
-  // HA refuses a request because of an earlier failure, which therefore comes first.
-  const isRefusal = ({ meaning }: Trouble) => Number(meaning.includes("command 'ha-manager "))
-  return problems.sort((a, b) => isRefusal(a) - isRefusal(b))
+  // HA refuses a request because of an earlier failure, which therefore comes first. A fault of weeks ago is seldom the question.
+  const rank = ({ meaning }: Trouble) =>
+    meaning.includes(standing) ? 2 : Number(meaning.includes("command 'ha-manager "))
+  return problems.sort((a, b) => rank(a) - rank(b))
 }
 
 /** `inactive` has the state of each unit that does not run, by its name and host. */

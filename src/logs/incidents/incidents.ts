@@ -131,13 +131,22 @@ function latestFirst(aspect: Aspect, state: State): Period[] {
   }
   // Of these, a failed stop or a move comes first, then a failure that lasts, and then one that the cluster acted on.
   const planned = new Set(state.all('planned').map(({ resource }) => resource))
-  const weight = ({ first, facts, end }: Period) =>
-    (facts.some(({ action, to }) => action === 'stop' || to) ? 4 : 0) +
-    (end ? 0 : 2) +
-    (planned.has(first.resource) ? 1 : 0)
+  const weight = (one: Period) =>
+    (one.facts.some(({ action, to }) => action === 'stop' || to) ? 8 : 0) +
+    (one.end ? 0 : mayBeRecovered(one, state) ? 2 : 4) +
+    (planned.has(one.first.resource) ? 1 : 0)
   return bursts.flatMap(some =>
     some.sort((a, b) => weight(b) - weight(a) || (aspect === 'plan' ? b.facts.length - a.facts.length : 0)),
   )
+}
+
+/** Whether the last decision after a failed monitor was to recover it on a node whose log, which has the result, was not given. */
+function mayBeRecovered({ facts, last: { resource, at } }: Period, state: State): boolean {
+  const plan = facts.every(({ action }) => action === 'monitor')
+    ? state.all('planned', { resource }, at).at(-1)
+    : undefined
+  const isFresh = facts.some(({ kind }) => kind !== 'failure-on-record')
+  return isFresh && plan?.action === 'Recover' && !state.first('any', { host: plan.to ?? plan.node })
 }
 
 /** What healthy clusters have too, such as the wait for quorum after a start, explains no fault. A shutdown does. */

@@ -1,14 +1,22 @@
 import { duration } from '../duration.ts'
 import { nodeList } from '../facts/describe.ts'
-import { minute, second, skew, unnamedHost } from '../facts/fact.ts'
+import { type Fact, minute, second, skew, unnamedHost } from '../facts/fact.ts'
 import { factOf } from '../state/periods.ts'
-import type { Narrator } from './account.ts'
+import type { State } from '../state/state.ts'
+import type { Draft, Narrator } from './account.ts'
 import { commandsFor, ofProxmox } from './commands.ts'
 import { takeoverAfter } from './recovery.ts'
 import { claim, lasting, say, timed } from './sentences.ts'
 
 /** Pacemaker respawns these on a node that keeps running. */
 const subdaemon = /^(?:pacemaker-\w+|crmd|pengine|lrmd|cib|attrd|stonith-ng)$/
+
+const forced: Draft = {
+  reasons: [
+    'It had waited for all nodes (wait_for_all), and no new ring is logged. Unless lines are missing, an operator ended the wait or lowered the expected votes, or a quorum device voted.',
+  ],
+  advice: ['Make sure that the absent nodes were down at that time, or check any shared data for damage.'],
+}
 
 /** Tells a loss of quorum from a start without it, which is normal until enough nodes have joined. */
 export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown }) => {
@@ -20,7 +28,7 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
   const joins = end ? [] : state.all('node-joined', { node }, last.at + (factOf(period, 'quorum-lost') ? skew : 0))
   const joined = joins.find(({ host, program }) => host !== node && program !== 'status')
   const met = `${joined?.host} saw ${node} as a member${timed('at', joined)}`
-  const isRegained = joined && state.first('quorum-gained', { host: joined.host }, joined.at, joined.at)
+  const isRegained = joined && hasQuorum(joined, state)
   const quorate = state.all(['node-joined', 'quorum-gained'], { node, program: 'status' }).find(({ why }) => why)
   const well = !end && say`Yes, if the status is newer: ${quorate}.`
   const likely = isRegained && claim(`Most likely: ${met}, and had quorum.`, joined)
@@ -71,5 +79,19 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
   ]
   const foreign = end ? undefined : state.causeAmong(['foreign', 'no-ring'], node, first.at + 10 * second)
   const account = { meaning, reasons: [reason], outcome, advice, ...(start && { event, cause: foreign }) }
+  const ring =
+    waits && end?.program === 'corosync' && state.all('ring', { host: node }, first.at - skew, end.at + skew).at(-1)
+  if (ring && ring.ring?.members?.length === 1 && ring.at < end.at - 5 * second)
+    return { ...account, event: claim(`${node} became quorate alone`, end, ring), severity: 'possible', ...forced }
   return isOrdinary ? { ...account, severity: 'note' } : account
+}
+
+/** Whether the host that saw a node join then gained quorum, or logged no lack of it and had all the nodes that were ever lost. */
+function hasQuorum({ host, at }: Fact, state: State): boolean {
+  if (state.first('quorum-gained', { host }, at, at)) return true
+  const members = state.first('ring', { host }, at, at)?.ring?.members ?? []
+  const named = state.all('ring').flatMap(({ ring }) => [...(ring?.members ?? []), ...(ring?.left ?? [])])
+  return (
+    members.length > 2 && named.every(id => members.includes(id)) && !state.causeAmong('quorum', host, at, Infinity)
+  )
 }

@@ -207,3 +207,20 @@ test.each([
   const [{ told, host }] = (await diagnosed([line])).timeline
   expect([host, told.time, told.at]).toEqual(['oak', time, Date.UTC(2024, 2, 4, 10)])
 })
+
+test('a manager that has been silent for months does not lead a failed task', async () => {
+  const status = `quorum OK\nmaster alpha (active, Mon Jul 20 17:15:17 2026)
+lrm beta (old timestamp - dead?, Fri Mar 20 17:00:00 2026)\n\nTASK ERROR: no such volume`
+  expect(await report('', status)).toMatch(/^What: +A task .*\n(?:.*\n){3}Also: +The HA lrm of beta/)
+})
+
+test('a failed promotion is not past while maintenance leaves the role vacant', async () => {
+  const status = `${online}Full List of Resources:\n* Clone Set: db-clone [db] (promotable, unmanaged):
+    * db (ocf:heartbeat:pgsql): Unpromoted alpha (unmanaged)\n    * db (ocf:heartbeat:pgsql): Unpromoted beta (unmanaged)
+Failed Resource Actions:\n* db_promote_0 on beta 'error' (1): call=9, status='complete', exitreason='no WAL'`
+  expect(await report('', status)).toMatch(/^What: +Possibly wrong: .*no instance of it is shown as promoted/)
+})
+
+test('the heading of an empty stream is no error', async () => {
+  expect(await report('', `${online}Standard error:\n(empty)`)).not.toContain('Standard error')
+})

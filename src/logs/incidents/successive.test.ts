@@ -71,3 +71,9 @@ Failed Resource Actions (muster resource cleanup RESOURCE clears them):\n${failu
   expect(answer).toContain(expected)
   expect(answer).not.toContain('It left')
 })
+
+test('a resource that stays stopped leads one whose restart only another log would show', async () => {
+  const log = `00:00 n2 on n1, web does not run any more\n00:00 n2 decided to recover web on n1: it has failed
+    00:30 n2 db does not run any more\n00:30 n2 decided to stop db on n2: it failed, and on-fail says to stop`
+  expect(await firstLines([musterJournal(log)])).toMatch(/^What: .*monitor of db on n2/)
+})

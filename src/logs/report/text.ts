@@ -86,7 +86,8 @@ function nextGravest(answers: readonly Shown[]): Shown[] {
   const notable = answers.slice(1).filter(one => {
     const { kind, resource, topic, explanation } = one.fact ?? {}
     const isKnown =
-      kind === 'failure-on-record' || kind === 'node-shutdown' || (explanation && kind !== 'agent-warning')
+      /^(?:failure-on-record|node-shutdown|quorum-gained)$/.test(kind ?? '') ||
+      (explanation && kind !== 'agent-warning')
     if (kind !== 'reported') return isFault(one) || (one.severity !== 'note' && (one.kind === 'move' || isKnown))
     if (resource && logged.some(({ fact }) => fact?.resource === resource)) return false
     return isFault(one) || (one.severity === 'possible' ? !/message|threshold/.test(topic ?? '') : topic === 'inactive')
