@@ -49,11 +49,11 @@ const slow = [
   'SkipsPurge',
 ]
 const machines = new Set(all.map(one => one.machine.name))
-/** Every second mutant of each machine, or every sixth in spec/cluster, whose mutants take several times as long. */
+/** Every third mutant of each machine, or every sixth in spec/cluster, whose mutants take several times as long. */
 const sample = [...machines].flatMap(machine =>
   all
     .filter(one => one.machine.name === machine && !slow.includes(one.name))
-    .filter(({ file }, i) => i % (file.startsWith('spec/cluster/') ? 6 : 2) === 0),
+    .filter(({ file }, i) => i % (file.startsWith('spec/cluster/') ? 6 : 3) === 0),
 )
 const mutants = nightly ? all : thorough ? sample : all.filter(({ name }) => quick.includes(name))
 
