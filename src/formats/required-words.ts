@@ -10,8 +10,17 @@ export function quickTest(patterns: readonly RegExp[]): RegExp {
   return new RegExp(words.map(word => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('|'))
 }
 
+/** Many programs share their patterns. */
+const analysed = new WeakMap<RegExp, Words>()
+
 /** The result includes the empty string, which is in every line, if the pattern requires no literal or is not understood. */
 export function requiredWords(pattern: RegExp): Words {
+  const words = analysed.get(pattern) ?? wordsIn(pattern)
+  analysed.set(pattern, words)
+  return words
+}
+
+function wordsIn(pattern: RegExp): Words {
   if (/[iuv]/.test(pattern.flags)) return ['']
   const tokens = pattern.source.match(token) ?? []
   let next = 0

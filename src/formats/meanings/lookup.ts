@@ -1,4 +1,4 @@
-import { quickTest } from '../required-words.ts'
+import { type PatternIndex, patternIndex } from '../pattern-index.ts'
 import { commonReasons } from './agent-reasons.ts'
 import { agentMeanings } from './agents.ts'
 import { hostAgentMeanings } from './agents-hosts.ts'
@@ -65,19 +65,17 @@ export function meaningsOf(program?: string): readonly Meaning[] {
 }
 
 const mostPrograms = 1_000
-const searches = new Map<string | undefined, { readonly quick: RegExp; readonly meanings: readonly Meaning[] }>()
+const indexes = new Map<string | undefined, PatternIndex<Meaning>>()
 
 /** Looks a message up. Without a program, as in the output of a command, the messages of all programs are searched. */
 export function explanationOf(message: string, program?: string): Explanation | undefined {
-  let search = searches.get(program)
-  if (!search) {
-    const meanings = meaningsOf(program)
-    search = { meanings, quick: quickTest(meanings.map(([, pattern]) => pattern)) }
-    if (searches.size >= mostPrograms) searches.clear()
-    searches.set(program, search)
+  let candidates = indexes.get(program)
+  if (!candidates) {
+    candidates = patternIndex(meaningsOf(program))
+    if (indexes.size >= mostPrograms) indexes.clear()
+    indexes.set(program, candidates)
   }
-  if (!search.quick.test(message)) return undefined
-  for (const [severity, pattern, text, advice] of search.meanings) {
+  for (const [severity, pattern, text, advice] of candidates(message)) {
     const found = pattern.exec(message)
     if (found) return { severity, text: text.replaceAll('$1', () => found[1] ?? ''), ...(advice && { advice }) }
   }

@@ -1,6 +1,7 @@
 import type { LogLine } from '../../formats/corosync-log.ts'
 import { messageOf } from '../../formats/corosync-messages.ts'
 import { explanationOf, generalExplanationOf, reasonExplanationOf } from '../../formats/meanings/lookup.ts'
+import { type PatternIndex, patternIndex } from '../../formats/pattern-index.ts'
 import type { ProgramLine } from '../../formats/program-line.ts'
 import { type Stated, unnamedProgram, type Wording } from './fact.ts'
 import { agents, fenceAgents } from './wordings/agents.ts'
@@ -45,6 +46,7 @@ export const complaint: RegExp =
 
 interface Reader {
   readonly wordings: readonly Wording[]
+  readonly candidates: PatternIndex<Wording>
   /** How an error with an unknown wording is recognised: by its stated severity, by its words, or not at all. */
   readonly errors: 'stated' | 'worded' | 'ignored'
 }
@@ -63,7 +65,8 @@ export function readerOf(program: string): Reader {
 function newReader(program: string): Reader {
   const own = tables.filter(({ programs }) => programs.test(program))
   const errors = own.some(one => stating.includes(one)) ? 'stated' : unrelated.test(program) ? 'ignored' : 'worded'
-  return { wordings: own.length === 1 ? (own[0]?.lines ?? []) : own.flatMap(({ lines }) => lines), errors }
+  const wordings = own.flatMap(({ lines }) => lines)
+  return { wordings, candidates: patternIndex(wordings), errors }
 }
 
 export function isOfCluster(program: string): boolean {
@@ -97,8 +100,8 @@ function explained(stated: Stated | undefined, message: string, program: string)
 }
 
 function wordedFact({ program, said, level }: ProgramLine, brief: string, detail: string): Stated | undefined {
-  const { wordings, errors } = readerOf(program)
-  for (const [kind, pattern, fixed] of wordings) {
+  const { candidates, errors } = readerOf(program)
+  for (const [kind, pattern, fixed] of candidates(brief)) {
     const found = pattern.exec(brief)
     if (!found) continue
     if (kind === undefined) return undefined
