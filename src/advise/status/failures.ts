@@ -6,10 +6,12 @@ import { edgesOf } from '../cib/graph.ts'
 import type { FailedAction } from './failed-action.ts'
 import { meaningOf, withMeaning } from './messages.ts'
 import { type Trouble, trouble } from './trouble.ts'
-import { type Instance, isAiling, isIntended, isPromoted, isStopped, type View } from './view.ts'
+import { type Instance, isAiling, isIntended, isPromoted, isStopped, isUnmonitored, type View } from './view.ts'
 
 /** The effect of a failure that keeps one instance of a clone stopped. */
 export const staysStopped = 'its instance there stays stopped'
+
+export const unmonitored = 'It is shown as running, but nothing monitors it during the maintenance.'
 
 const stopped = 'it is stopped'
 const unmanagedRole = 'The cluster promotes none while it does not manage the resource.'
@@ -138,6 +140,7 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
   if (/DEGRADED/i.test(failure.outcome)) return { severity: 'open', now: 'It runs, but its agent finds it degraded.' }
   const promoted = own.filter(isPromoted).flatMap(one => one.nodes)
   const role = promoted.length > 0 && !promoted.includes(node) ? `, and is promoted on ${some(promoted)}` : ''
+  if (own.every(one => isUnmonitored(one, view))) return { severity: 'note', now: unmonitored }
   if (healthy.includes(node))
     return { severity: 'note', now: `It runs there now${role}; the record stays until a cleanup or failure-timeout.` }
   const hosts = some([...new Set(healthy)])

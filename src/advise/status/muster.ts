@@ -1,7 +1,7 @@
 import { musterHeading } from '../../formats/cib/text/muster-status.ts'
 import { historyLine, nodeHeading } from '../../formats/muster-outputs.ts'
 import { leftUncleanly } from './pacemaker.ts'
-import { type Line, type StatusText, type Trouble, trouble } from './trouble.ts'
+import { inactive, type Line, type StatusText, type Trouble, trouble } from './trouble.ts'
 
 const counterparts: readonly (readonly [RegExp, string])[] = [
   [/crm_resource --cleanup -r (\S+)(?: -N \S+)?/g, 'muster resource cleanup $1'],
@@ -31,8 +31,13 @@ const ownLines: readonly (readonly [RegExp, Trouble['severity'], meaning: string
   [/^local process evicted$/, 'open', 'The local process was evicted from its group.'],
 ]
 
+const leftover = /^([\w.:-]+) ((?:prefers|may not (?:run|be promoted) on) (?!.*which has passed).*) \(cli-\S+\)$/
+
 export function musterTroubles(lines: readonly Line[]): Trouble[] {
   return lines.flatMap(at => {
+    const [, resource, effect] = leftover.exec(at.text) ?? []
+    const clear = `once it may run anywhere again, muster resource clear ${resource}`
+    if (resource) return inactive(at, `A move or a ban has left a constraint: ${resource} ${effect}.`, clear)
     const found = ownLines.find(([pattern]) => pattern.test(at.text))
     if (!found) return []
     const [pattern, severity, meaning, next] = found

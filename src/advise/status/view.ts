@@ -58,6 +58,14 @@ export const isPromoted = ({ words }: Instance): boolean => /\b(?:Masters?|Promo
 export const isUnpromoted = ({ words }: Instance): boolean => /\b(?:Slaves?|Unpromoted)\b/.test(words)
 export const isIntended = ({ words }: Instance): boolean => /disabled|target-role|unmanaged|maintenance/.test(words)
 
+/** In maintenance a status only repeats the last result. Pacemaker 2.1.5 marks such an instance as unmanaged. */
+export function isUnmonitored({ words, nodes: hosts }: Instance, { nodes, lines }: View): boolean {
+  if (words.includes('maintenance')) return true
+  if (!words.includes('unmanaged')) return false
+  const isOff = ({ text }: Line) => /^\** ?Resource management is DISABLED/.test(text)
+  return hosts.some(name => nodes.get(name)?.state.startsWith('maintenance')) || lines.slice(0, 64).some(isOff)
+}
+
 export function isOnline({ nodes }: View, name = ''): boolean {
   return /^(?:online|standby|maintenance)/.test(nodes.get(name)?.state ?? '')
 }

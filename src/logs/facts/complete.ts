@@ -1,6 +1,6 @@
 import { sequenceOf } from '../../formats/corosync-messages.ts'
 import { groupedBy } from '../grouped.ts'
-import { type Fact, type FactKind, minute, type Stated, second, unnamedHost } from './fact.ts'
+import { areLoggedTogether, type Fact, type FactKind, minute, type Stated, second, unnamedHost } from './fact.ts'
 import { withDaemonLosses } from './process-groups.ts'
 import { asFailure, mayBeCounted, withImpliedCleanups, withoutRecalled, withRecordsInEffect } from './records.ts'
 import { withStorageEnds } from './storage.ts'
@@ -15,7 +15,9 @@ const isOwnLoss = ({ reason = '' }: Fact): boolean => reason.startsWith("We're n
 export function completed(given: readonly Fact[], ids: ReadonlyMap<number, string>): Fact[] {
   const implied = withImpliedFencings(
     withRingChanges(
-      withoutPassingRefusals(withStorageEnds(withRestarts(withForgottenHealth(withImpliedResets(given))))),
+      withoutPassingRefusals(
+        withStorageEnds(withRestarts(withForgottenHealth(withImpliedResets(withoutSecondStarts(given))))),
+      ),
       ids,
     ),
   )
@@ -26,6 +28,8 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
     (byKind.get(kind) ?? []).filter(one => one.at >= at + from && one.at <= at + until)
   /** The hosts that have logged quorum since their last start. */
   const quorate = new Set<string>()
+  /** The joins of the hosts that have not met another node since. */
+  const alone = new Map<string, Fact>()
   const startedAt = new Map<string, number>()
   const resources = new Set(facts.flatMap(one => (isJoined(one) ? [] : (one.resource ?? []))))
   const failures = groupedBy(
@@ -75,8 +79,13 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
     if (kind === 'attribute' && resource) return { ...one, node: 'the cluster' }
     // Two updates within one second are refused too, and a small step of the clock soon passes.
     if (kind === 'clock-behind') return (Number(one.count) - Number(one.value)) * second > minute ? one : []
-    // Pacemaker logs its own node as a member also if that is alone.
-    if (kind === 'node-joined' && node === host && !near(kind, one, -5 * second, minute).some(isOfOther)) return []
+    // A node logs itself as a member also if it is alone. It has joined the cluster only when it meets another.
+    if (kind === 'node-joined' && node === host && !near(kind, one, -5 * second, 0).some(isOfOther)) {
+      alone.set(host, one)
+      return []
+    }
+    const own = kind === 'node-joined' && alone.get(host)
+    if (own && alone.delete(host) && one.at - own.at <= minute) return [{ ...own, told: one.told, at: one.at }, one]
     // A node may log itself as lost when it stops.
     if (kind === 'node-lost' && node === host) return []
     // Without the name of the host, only the next error tells that.
@@ -111,6 +120,12 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
     const [only, another] = new Set(results.map(other => other.node))
     return only && !another ? { ...one, node: only } : one
   })
+}
+
+/** A second corosync on a host ends at once, and the first keeps running. */
+function withoutSecondStarts(facts: readonly Fact[]): Fact[] {
+  const refusals = facts.filter(({ reason }) => reason?.startsWith('Another Corosync instance is already running'))
+  return facts.filter(one => one.kind !== 'started' || !refusals.some(other => areLoggedTogether(one, other)))
 }
 
 const endsRun =

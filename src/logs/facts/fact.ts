@@ -46,6 +46,7 @@ export type FactKind =
 type RingKind =
   | ('ring' | 'link-down' | 'link-up' | 'unlinked' | 'token-late' | 'contact-lost' | 'stalled' | 'retransmitted')
   | ('receive-failed' | 'mtu-trouble' | 'foreign-packets' | 'cannot-form' | 'loopback' | 'config-outdated')
+  | 'reformed'
   | ('quorum-lost' | 'quorum-gained' | 'inquorate' | 'waits-for-all' | 'unsynchronised' | 'flapping' | 'alone')
 type NodeKind =
   | ('node-lost' | 'node-joined' | 'node-offline' | 'remote-lost' | 'node-shutdown' | 'cluster-shutdown')

@@ -1,4 +1,4 @@
-import { type Fact, isOfFenceDevice } from '../facts/fact.ts'
+import { type Fact, isOfFenceDevice, skew } from '../facts/fact.ts'
 import { type Checked, type Claim, check, supported } from '../state/claims.ts'
 import type { State } from '../state/state.ts'
 import type { Account, Severity } from './account.ts'
@@ -133,7 +133,8 @@ function effectOf({ path: [{ period: own, onset, end, meaning }], parts }: Incid
       isNew(period.first) && !period.facts.some(one => told.has(one)) && !event.from.some(isOfFenceDevice),
   )
   const [effect] = notable.flatMap(one => effects.filter(({ period }) => period.aspect === one))
-  return effect && { ...effect.event, text: `Then ${effect.event.text}.` }
+  const isLast = effect && [...told].every(({ at }) => at <= effect.period.first.at + skew)
+  return effect && { ...effect.event, text: `${isLast ? 'Then' : 'Meanwhile'} ${effect.event.text}.` }
 }
 
 /** Gives the reasons of each step of a path, and then its cause. Only the first cause is called one; earlier events just precede it. */
@@ -143,10 +144,14 @@ function whyOf(path: readonly Account[]): Claim[] {
     if (!cause) return reasons
     const leads = stated ? ['Because', 'That was because'] : ['Most likely because', 'Before that,']
     const text = `${leads[i === 0 && reasons.length === 0 ? 0 : 1]} ${cause.event.text}.`
-    // A pause is logged only when it has ended, and a wrong key only after a while.
+    // A pause or a crash is logged only when it has ended, and a wrong key only after a while.
     return [
       ...reasons,
-      { ...cause.event, text, ...(!/^(?:stall|foreign)$/.test(cause.period.aspect) && { before: period.last }) },
+      {
+        ...cause.event,
+        text,
+        ...(!/^(?:stall|foreign|restart)$/.test(cause.period.aspect) && { before: period.last }),
+      },
     ]
   })
 }

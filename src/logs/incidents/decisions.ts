@@ -21,11 +21,15 @@ const changeKinds = ['configured', 'commanded', 'attribute', 'cleared'] as const
 /** Explains a decision to move, stop or restart the resources of a node. */
 export const planAccount: Narrator = (period, state) => {
   const facts = ofServices(period.facts).filter(one => !isWithdrawn(one, period, state))
-  const plan = facts.find(({ to }) => to !== undefined) ?? facts[0] ?? period.first
+  const isStranded = ({ action, resource, instance, at }: Fact) =>
+    action === 'Stop' && !instance && state.first('unplaced', { resource, program: 'muster' }, at, at)
+  const plan = facts.find(isStranded) ?? facts.find(({ to }) => to !== undefined) ?? facts[0] ?? period.first
   const { at, host, why, resource } = plan
   const rest = distinctBy(facts, one => one.resource).filter(one => one.resource !== resource)
-  const disabled = rest.find(one => one.why !== why && one.why?.includes('target-role'))
-  const others = actionsIn(rest)
+  // What a resource requires may run on another node.
+  const others = why?.startsWith('required ') ? state.all('planned', {}, at, at) : []
+  const disabled = [...rest, ...others].find(one => one.why !== why && one.why?.includes('target-role'))
+  const also = actionsIn(rest)
   const cause = causeOfDecision(plan, state)
   const previous = state.all('planned', {}, at - reaction, at - 3 * second).at(-1)
   const changes = state
@@ -49,7 +53,7 @@ export const planAccount: Narrator = (period, state) => {
   const setting = cause?.aspect === 'switched-off' ? cause : undefined
   const stopping = cause?.aspect === 'shutdown' ? jointShutdowns(cause, state).map(({ node }) => node) : []
   return {
-    event: claim(describe({ ...plan, why: '' }) + (others && `, and also to ${others}`), plan),
+    event: claim(describe({ ...plan, why: '' }) + (also && `, and also to ${also}`), plan),
     cause,
     // When a whole cluster stops, its first decisions move resources to nodes whose request has yet to arrive.
     ...(stopping.length > 1 && stopping.includes(plan.to ?? plan.node) && { severity: 'note' }),

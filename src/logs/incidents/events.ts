@@ -26,7 +26,7 @@ export interface LoggedEvent {
 
 /** These facts repeat others, or matter only within the chain of an answer. */
 const routine =
-  /^(?:input-saved|operation-begun|configured|running|not-running|reported|setting|servant-well|watchdog-armed|unplace\w+|unlinked|agent-warning|remark|corosync-regained|replica-quorate|card-up|qnetd-(?:un)?decided)$/
+  /^(?:input-saved|reformed|operation-begun|configured|running|not-running|reported|setting|servant-well|watchdog-armed|unplace\w+|unlinked|agent-warning|remark|corosync-regained|replica-quorate|card-up|qnetd-(?:un)?decided)$/
 
 /** Lists the facts in words. Equal events within ten seconds are merged, and so are the views of one ring. */
 export function eventsIn(facts: readonly Fact[], names: ReadonlyMap<NodeId, string>): LoggedEvent[] {

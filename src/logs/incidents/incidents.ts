@@ -80,17 +80,26 @@ function presentFirst(incidents: Incident[], state: State): Incident[] {
   const split = incidents.find(({ path: [{ onset }], severity }) => severity === 'fault' && onset.topic === 'twice')
   if (split && incidents[0]?.path[0].period.aspect !== 'overlap') return [...new Set([split, ...incidents])]
   const isGrave = (head: Account) => !isMinor(head) || (head.period.aspect === 'status' && head.onset.resource)
-  const index = incidents.findIndex(
-    ({ path: [head], severity }) => severity === 'fault' && !(head.end ?? head.period.repair) && isGrave(head),
-  )
+  const lasts = ({ path: [head], severity }: Incident) =>
+    severity === 'fault' && !(head.end ?? head.period.repair) && isGrave(head)
+  // The return of a fenced node matters less than a later loss of quorum among the others.
+  const inquorate = incidents.find(one => lasts(one) && one.path[0].period.aspect === 'quorum')?.path[0].period
+  const endOf = ({ end, period }: Account) =>
+    end ??
+    (period.aspect === 'fencing' &&
+    (period.end?.at ?? Infinity) < (inquorate?.first.at ?? 0) - aftermath &&
+    period.node !== inquorate?.node
+      ? period.end
+      : undefined)
+  const index = incidents.findIndex(one => lasts(one) && !endOf(one.path[0]))
   const present = incidents[index]
   if (!present) return incidents
   const { first, last } = present.path[0].period
-  const yields = ({ path: [{ end, period }] }: Incident) =>
+  const yields = ({ period }: Account, end: Fact | undefined) =>
     period.aspect === 'link' ||
     (end && period.node !== first.host && state.first('started', { host: first.host }, end.at + second, first.at)) ||
     (end && (period.aspect === 'operation' ? period.last : end).at < Math.max(last.at - day, first.at - aftermath))
-  const place = incidents.slice(0, index).findLastIndex(one => !yields(one)) + 1
+  const place = incidents.slice(0, index).findLastIndex(({ path: [head] }) => !yields(head, endOf(head))) + 1
   return incidents.toSpliced(index, 1).toSpliced(place, 0, present)
 }
 

@@ -97,7 +97,9 @@ function ownFate(loss: Fact, onset: Fact, since: number, state: State): Fate {
   )
   const running = `${node} was still logging${timed('at', alive)}: unless its clock differs or lines are missing, its host kept running, and the network or its corosync failed.`
   if (alive && (!restart || alive.at <= at + skew)) return { fate: 'unknown', reasons: [claim(running, alive)] }
-  if (!last || last.at > onset.at + second || !(restart ?? isMarker(last))) return { fate: 'unknown' }
+  // The last line of a file may lack the fraction that those before it have.
+  const isAtEnd = last && before.some(one => isMarker(one) && one.at >= last.at - (last.at % second))
+  if (!last || last.at > onset.at + second || !(restart ?? isAtEnd)) return { fate: 'unknown' }
   const text = `The log of ${node} breaks off before that: unless lines are missing, it was reset, lost power, crashed or hung.`
   const advice = `Read the event log of the management controller or hypervisor of ${node}, and look for a crash dump.`
   return { fate: 'silent', reasons: [claim(text, last)], advice: [claim(advice, last)] }

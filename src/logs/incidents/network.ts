@@ -1,5 +1,5 @@
 import { nodeList } from '../facts/describe.ts'
-import { type Fact, minute, second } from '../facts/fact.ts'
+import { type Fact, minute, second, skew } from '../facts/fact.ts'
 import { distinctBy, groupedBy } from '../grouped.ts'
 import { factOf, type Period } from '../state/periods.ts'
 import type { Narrator } from './account.ts'
@@ -16,7 +16,11 @@ export const tokenAccount: Narrator = (period, state, general) => {
   const isDown = unlinked || state.first('link-down', { host }, at - minute, at)
   const cause = general.cause ?? link
   const { left, joined } = end?.ring ?? {}
-  const intact = left?.length === 0 && joined?.length === 0 && claim('A new ring formed, and no node left.', end)
+  const isSame = end?.kind === 'reformed' && !state.first('node-lost', { host }, end.at, end.at)
+  const intact =
+    (isSame || (left?.length === 0 && joined?.length === 0)) && claim('A new ring formed, and no node left.', end)
+  // A daemon that is back before the consensus timeout is in the next ring again.
+  const [restart] = intact ? state.near('restart', at, 10 * second).filter(one => one.first.at <= (end?.at ?? at)) : []
   const isLoggedLater = state.first('any', { host }, at + 2 * second)
   const timeouts = ['contact-lost', { host }, at, at + 2 * minute] as const
   const noTimeout = unless(timeouts, 'No token timeout is logged after it.', first)
@@ -24,20 +28,25 @@ export const tokenAccount: Narrator = (period, state, general) => {
   const cut = claim(`There was no link to ${unlinked?.node} then: the network to it failed, or the host.`, unlinked)
   const peers = distinctBy(state.all('link-down', { host }, at - 10 * second, at), ({ node }) => node)
   const isolated = `Its links to ${nodeList(peers.map(({ node }) => node))} went down together, which points to its own network connection, a shared switch, or a stall.`
-  const late = intact
-    ? claim('The network or a host stalled for longer than the token timeout.', end)
-    : 'A node did not pass the token on in time: it was down or stalled, or the network failed.'
+  const late =
+    intact && !isSame
+      ? claim('The network or a host stalled for longer than the token timeout.', end)
+      : 'A node did not pass the token on in time: it was down or stalled, or the network failed.'
   const advice = 'Look in the logs of the other nodes of that time for "not scheduled" and for links that go down.'
   return {
     // A token that is late but arrives before the timeout has no effect.
     ...(!timeout && !isDown && { severity: joined?.length ? 'note' : 'possible' }),
     ...(!timeout && !end && isLoggedLater && { outcome: [[noTimeout, ...general.outcome]] }),
     ...(timeout && end?.ring && !left && { end: undefined, outcome: [unknown] }),
-    cause,
-    covers: state.current('link', at, minute, host),
+    cause: cause ?? restart,
+    covers: [...state.current('link', at, minute, host), ...(isSame ? state.near('token', at, skew) : [])],
     meaning: [[intact, timeout && unended(period, 'whether a node was lost', timeout)]],
     reasons: [
-      [peers.length > 1 && cause === link && claim(isolated, ...peers), !link && cut, timeout && !cause && late],
+      [
+        peers.length > 1 && cause === link && claim(isolated, ...peers),
+        !link && cut,
+        timeout && !cause && !restart && late,
+      ],
     ],
     advice: [open(advice, first)],
   }

@@ -29,6 +29,7 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const awaited = plans.filter(({ to, resource }) => to !== undefined && !starts.some(one => one.resource === resource))
   const running = state.all('running', { program: 'status' })
   const shown = running.filter(one => awaited.some(({ to, resource }) => to === one.node && resource === one.resource))
+  const unmoved = running.find(one => one.node === absent && awaited.some(({ resource }) => resource === one.resource))
   const removed = state.first('node-removed', { node: absent }, from)
   const idle = plans.filter(({ resource }) => ![...running, ...starts].some(one => one.resource === resource))
   const unplanned =
@@ -65,7 +66,8 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const unmanaged = state
     .current('switched-off', from, Infinity, absent)
     .find(one => one.first.name === 'maintenance' && !one.end)
-  const end = awaited.length > 0 || stopped || mayRunTwice ? undefined : (starts.at(-1) ?? back)
+  const down = starts.length > 0 ? leftStopped(since, plans, state) : []
+  const end = awaited.length + down.length > 0 || stopped || mayRunTwice ? undefined : (starts.at(-1) ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
   const chosen = `The cluster chose ${namesIn(
     pending.map(one => ({ to: one.node, ...one })),
@@ -75,9 +77,11 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const outcome: Recovery['outcome'] = [
     claim(`${end ? overSince(end, since) : 'In part:'} ${startedText(starts)}.`, ...starts),
     { ...say`${shown[0]}.`, from: shown },
+    open(`No recognised line shows ${namesIn(down, 'resource', mostNamed)} running again after the stop.`, ...down),
     say`${starts.length > 0 ? 'But' : 'No:'} ${stopped}.`,
     open(`${chosen}, and no recognised line shows the start there.`, ...pending),
     [
+      back?.program === 'status' && say`But ${unmoved}: it is older than the recovery, unless that has moved back.`,
       back && back === end && claim(`${overSince(back, since)} ${returned}.`, back),
       sentence(claim(returned + timed('at', back), back)),
       say`${removed}${timed('at', removed)}.`,
@@ -87,6 +91,18 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
     !end && claim(`${absent} was in maintenance, so the cluster does not recover what ran there.`, unmanaged?.first),
   ]
   return { end, outcome, evidence: [...starts, back] }
+}
+
+/** Finds the stops of resources that had no node left, or were to restart with a recovered one, and whose start is not logged. */
+function leftStopped({ at }: Fact, plans: readonly Fact[], state: State): Fact[] {
+  const restarts = state.all('planned', {}, at - minute, at + 10 * second).filter(({ action }) => action === 'Restart')
+  const halts = [...restarts, ...plans.filter(({ action }) => action === 'Stop')]
+  return halts.flatMap(({ resource, instance, at }) => {
+    const results = state.all(['operation-done', 'running'], { resource }, at)
+    const [stop] = results.every(({ action }) => action === 'stop') ? results : []
+    const isMoved = state.all('planned', { resource }, at).some(({ to }) => to)
+    return stop && !instance && !isMoved && !isOfFenceDevice(stop) ? stop : []
+  })
 }
 
 /** Finds the failure of a planned promotion, unless the role was then filled, or given to another node. */

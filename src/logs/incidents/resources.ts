@@ -40,9 +40,7 @@ export const operationAccount: Narrator = (period, state, general) => {
   // The scheduler recovers a resource only while it is failed, so the record is then a present one.
   const isRecalled = recoveries.length === 0 && facts.every(({ kind, when }) => kind === 'failure-on-record' && !when)
   const plans = state.all('planned', { resource }, first.at, last.at + 5 * second)
-  const promotion = plans.findLast(
-    ({ action, order }) => action === 'Promote' && order < (period.repair?.order ?? Infinity),
-  )
+  const { promotion, isAwaited } = promotionAfter(period, state)
   const standby = plans.find(({ why }) => why?.endsWith('(on-fail=standby)'))
   const held =
     recoveries.length + bans.length === 0 && main.action === 'monitor'
@@ -72,6 +70,8 @@ export const operationAccount: Narrator = (period, state, general) => {
   const relapse = period.repair && !end ? lastingFailure(period, state) : undefined
   const isRedefined = (one: Fact) => one.resource === resource && isRedefinition(one)
   const done = state.all('operation-done', { resource }, first.at, (end ?? last).at)
+  const forNow = say`For now: ${end}${timed('at', end)}.`
+  const unpromoted = say`In part: ${end}. No recognised line shows its promotion on ${promotion?.to ?? promotion?.node}.`
   return {
     event: claim(failures.map(({ text }) => text).join(', and '), ...failures.flatMap(({ from }) => from)),
     meaning: [
@@ -106,9 +106,9 @@ export const operationAccount: Narrator = (period, state, general) => {
     ...reasons,
     cause: general.cause ?? state.current('plan', first.at, minute).findLast(one => one.facts.some(isRedefined)),
     ...(isRecalled && bans.length + plans.length === 0 && { severity: 'possible' }),
-    ...((stillStopped(period, state) ?? lostInstance(period, state)) && { end: undefined }),
+    ...((stillStopped(period, state) || lostInstance(period, state) || isAwaited) && { end: undefined }),
     outcome: [
-      outcomeOf(period, main, end && (isLoop ? say`For now: ${end}${timed('at', end)}.` : general.outcome[0]), state),
+      outcomeOf(period, main, end && (isAwaited ? unpromoted : isLoop ? forNow : general.outcome[0]), state),
       end?.kind === 'running' &&
         say`Then ${state.all('planned', { resource }, end.at, end.at).find(one => one.to && one.order > end.order)}.`,
       end
@@ -121,6 +121,7 @@ export const operationAccount: Narrator = (period, state, general) => {
     advice: [
       agents[0]?.aspect === 'fence-device' && !agents[0].first.explanation && claim(testDevice, agents[0].first),
       ...advice,
+      isAwaited && `See ${commandsFor(main, state).status} for whether ${resource} is promoted by now.`,
       [
         claim(cleanUp(main, commandsFor(main, state)), relapse),
         ...remediesFor(period, main, bans, state),
@@ -136,6 +137,20 @@ export const operationAccount: Narrator = (period, state, general) => {
     covers: [...bans, ...agents, ...state.periods('record').filter(one => one.first.resource === resource)],
     evidence: [...said.from, ...done.filter(({ order }) => order > first.order)],
   }
+}
+
+/** Finds the last decision on who takes the role after a failure. It is awaited if the log of that node has no promotion yet. */
+function promotionAfter({ first, last, repair }: Period, state: State): { promotion?: Fact; isAwaited?: boolean } {
+  const { resource } = first
+  const done = state.all('operation-done', { resource }, last.at).find(({ action }) => action === 'promote')
+  const promotion = state
+    .all('planned', { resource }, first.at, Math.min(done?.at ?? Infinity, last.at + minute / 2))
+    .findLast(({ action, order }) => action === 'Promote' && order < (repair?.order ?? Infinity))
+  if (!promotion) return {}
+  const isPromoted = ({ action, value }: Fact) => action === 'promote' || value
+  const results = state.all(['operation-done', 'running'], { resource }, first.at)
+  const isLogged = results.some(({ host }) => host === (promotion.to ?? promotion.node))
+  return { promotion, isAwaited: isLogged && !results.some(isPromoted) }
 }
 
 /** Finds the latest failure of the resource, if that is of a later period which has not ended either. */

@@ -70,11 +70,17 @@ export function overSince(end: Fact, onset: Fact): string {
 
 /** Quotes the first message, the first that is known as a fault, and the last two, each once. */
 export function quoting(lead: string, facts: readonly Fact[], messageOf = (fact: Fact) => fact.reason): Claim {
-  const distinct = new Map(facts.map(one => [messageOf(one)?.replace(/\.$/, '') ?? '', one]))
+  const distinct = new Map(facts.map(one => [withoutEchoes(messageOf(one) ?? ''), one]))
   const all = [...distinct].filter(([text]) => text.length > 2)
   const known = all.findIndex(([, fact]) => isKnownFault(fact))
   const some = all.filter((_, i) => i === 0 || i === known || i >= all.length - 2)
   return claim(`${lead} ${some.map(([message]) => `"${message}"`).join(', then ')}.`, ...some.map(([, fact]) => fact))
+}
+
+/** Removes what differs between the copies of a message: the agent's own prefix, the escapes of the CIB, and its repetitions. */
+function withoutEchoes(message: string): string {
+  const text = message.replace(/^\w{3} +\d+ [\d:]{8} ERROR: |\.$/g, '').replaceAll('&quot;', '"')
+  return text.replace(/(?<!\S)(\S.{19,199}?)(?: \1)+/g, '$1')
 }
 
 /** Whether the tables of meanings have the message of a fact as a fault. */

@@ -1,3 +1,4 @@
+import { unmonitored } from '../../advise/status/failures.ts'
 import { outcomes } from '../../advise/status/trouble.ts'
 import { listed } from '../../report/check-text.ts'
 import { nodeList } from '../facts/describe.ts'
@@ -71,7 +72,9 @@ export const statusAccount: Narrator = ({ first }, state) => {
     outdated && 'The status cannot tell: it is older than the last changes in the logs.',
     (value === 'error' || program === 'configuration') && `No${proviso}: the ${program} shows it.`,
     isRecord && /barred|threshold/.test(topic ?? '') && 'In part: it may not run on that node until a cleanup.',
-    isRecord ? 'The resource runs, and the record stays until a cleanup.' : 'The status cannot tell.',
+    isRecord && !reason.includes(unmonitored)
+      ? 'The resource runs, and the record stays until a cleanup.'
+      : 'The status cannot tell.',
   ]
   // The first sentence ends with the quotation of a message, or else at its first full stop.
   const text = topic === 'message' ? reason : reason.replace(/: (".*"\.)/, '. The reason given is $1')

@@ -22,8 +22,8 @@ export function symptomsOf(host: string, losses: readonly Fact[], state: State):
   const earlier = state.all('any', { host }, at - 2 * minute, at).filter(one => one.order < order)
   // Symptoms before an earlier ring belong to an earlier change. The ring that reports this loss is none, nor are its joins.
   const isEarlierLoss = (one: Fact) => one.kind === 'node-lost' && one.program === 'muster' && one.at < at - skew
-  const changes = earlier.filter(one => one.kind === 'ring' || one.kind === 'node-joined' || isEarlierLoss(one))
-  const own = changes.findLastIndex(one => one.ring && one.at >= at - 2 * second)
+  const changes = earlier.filter(one => /^(?:ring|reformed|node-joined)$/.test(one.kind) || isEarlierLoss(one))
+  const own = changes.findLastIndex(one => (one.ring || one.kind === 'reformed') && one.at >= at - 2 * second)
   const ring = own < 0 ? changes.at(-1) : changes[own - 1]
   const recent = earlier.filter(one => one.order > (ring?.order ?? -1))
   const timeout = recent.findLast(({ kind }) => kind === 'contact-lost')

@@ -169,6 +169,8 @@ const rules = {
     good: ['cleared', 'operation-done', 'operation-begun'],
     of: ['resource', 'node'],
     cures: ({ action }) => action !== 'stop' && action !== 'demote',
+    // The scheduler may run once more before the cleanup has reached the CIB.
+    echoes: ({ at }, end) => end.kind === 'cleared' && end.at % second !== 0 && at - end.at < 100,
     pause: Infinity,
   },
   'fence-device': { bad: ['fence-agent-error'] },
@@ -184,7 +186,12 @@ const rules = {
   servant: { bad: ['servant-late'], good: ['servant-well'], of: ['host', 'name'] },
   reload: { bad: ['reload-failed'] },
   stall: { bad: ['stalled'], pause: minute, repair: 'started' },
-  token: { bad: ['contact-lost', 'token-late'], good: ['ring', 'node-lost'], of: ['host'], pause: 2 * minute },
+  token: {
+    bad: ['contact-lost', 'token-late'],
+    good: ['ring', 'reformed', 'node-lost'],
+    of: ['host'],
+    pause: 2 * minute,
+  },
   packets: { bad: ['receive-failed', 'retransmitted'] },
   flapping: { bad: ['flapping'] },
   link: { bad: ['link-down'], good: ['link-up'], of: ['host', 'node', 'name'], relapses: true },

@@ -22,6 +22,7 @@ export const exitCodes: Readonly<Record<string, number>> = {
   'not configured': 6,
   'not running': 7,
   promoted: 8,
+  'promoted (failed)': 9,
 }
 
 /** Returns a parser for one kind of line. Each group of the pattern is a field, which is empty if it did not match. */

@@ -79,6 +79,7 @@ export const muster: Wordings = {
     line('link-down', /link (?<name>\d+) to (?<node>node \d+) is down/),
     line('link-up', /link (?<name>\d+) to (?<node>node \d+) is up/),
     line('contact-lost', /gathering: token lost in operational/),
+    line('reformed', /formed ring \S+ with [\d ]+/),
     line('stalled', /the daemon was not scheduled, or was busy, for (?<span>\d+ ms)/),
     line('waits-for-all', /not quorate: .*; wait_for_all waits for (?<name>.*)/),
     line('quorum-lost', /not quorate: .*/),

@@ -192,13 +192,27 @@ export const pacemaker: Wordings = {
     // The CIB's own record of a change, which has the node's id.
     line(
       'attribute',
-      /\+\+ .*<nvpair id="(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-standby" name="(?<name>standby)" value="(?<value>\w+)"/,
+      /\+\+ .*<nvpair id="(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-\w+" name="(?<name>standby|maintenance)" value="(?<value>\w+)"/,
     ),
     line(
       'attribute',
-      /\+ .*nvpair\[@id='(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-(?<name>standby)'\]: +@value=(?<value>\w+)/,
+      /\+ .*nvpair\[@id='(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-(?<name>standby|maintenance)'\]: +@value=(?<value>\w+)/,
     ),
-    line('attribute', /-- \S+nvpair\[@id='(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-(?<name>standby)'\]$/, {
+    line(
+      'attribute',
+      /-- \S+nvpair\[@id='(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-(?<name>standby|maintenance)'\]$/,
+      {
+        value: 'removed',
+      },
+    ),
+    line('attribute', /\+\+ .*<nvpair id="cib-bootstrap-\S+ name="(?<name>maintenance-mode)" value="(?<value>\w+)"/, {
+      node: 'the cluster',
+    }),
+    line('attribute', /\+ .*nvpair\[@id='cib-bootstrap-options-(?<name>maintenance-mode)'\]: +@value=(?<value>\w+)/, {
+      node: 'the cluster',
+    }),
+    line('attribute', /-- \S+nvpair\[@id='cib-bootstrap-options-(?<name>maintenance-mode)'\]$/, {
+      node: 'the cluster',
       value: 'removed',
     }),
     line(
