@@ -70,17 +70,24 @@ export function overSince(end: Fact, onset: Fact): string {
 
 /** Quotes the first message, the first that is known as a fault, and the last two, each once. */
 export function quoting(lead: string, facts: readonly Fact[], messageOf = (fact: Fact) => fact.reason): Claim {
-  const distinct = new Map(facts.map(one => [withoutEchoes(messageOf(one) ?? ''), one]))
+  const distinct = new Map(facts.map(one => [normalised(messageOf(one) ?? ''), one]))
   const all = [...distinct].filter(([text]) => text.length > 2)
   const known = all.findIndex(([, fact]) => isKnownFault(fact))
   const some = all.filter((_, i) => i === 0 || i === known || i >= all.length - 2)
-  return claim(`${lead} ${some.map(([message]) => `"${message}"`).join(', then ')}.`, ...some.map(([, fact]) => fact))
+  return claim(
+    `${lead} ${some.map(([message]) => `"${withoutRepetitions(message)}"`).join(', then ')}.`,
+    ...some.map(([, fact]) => fact),
+  )
 }
 
-/** Removes what differs between the copies of a message: the agent's own prefix, the escapes of the CIB, and its repetitions. */
-function withoutEchoes(message: string): string {
-  const text = message.replace(/^\w{3} +\d+ [\d:]{8} ERROR: |\.$/g, '').replaceAll('&quot;', '"')
-  return text.replace(/(?<!\S)(\S.{19,199}?)(?: \1)+/g, '$1')
+/** Removes what differs between the copies of a message: the agent's own prefix, and the escapes of the CIB. */
+function normalised(message: string): string {
+  return message.replace(/^\w{3} +\d+ [\d:]{8} ERROR: |\.$/g, '').replaceAll('&quot;', '"')
+}
+
+/** An agent passes on the output of a program that has tried several times as one message. */
+function withoutRepetitions(message: string): string {
+  return message.replace(/(?<!\S)(\S.{19,199}?)(?: \1)+(?!\S)/g, '$1')
 }
 
 /** Whether the tables of meanings have the message of a fact as a fault. */
