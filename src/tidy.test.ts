@@ -87,7 +87,7 @@ const mayImport: Record<string, readonly string[]> = {
   project: ['specs', 'emit'],
   'conformance/checker': anything,
   'conformance/lab': [...anything, 'conformance/checker'],
-  'conformance/suites': [...anything, 'conformance/checker', 'conformance/lab'],
+  'conformance/suites': [...anything, 'testing', 'conformance/checker', 'conformance/lab'],
   conformance: ['specs', 'conformance/suites'],
   bench: [...anything, 'conformance/checker', 'conformance/suites'],
   cli: [...anything, 'conformance/checker'],

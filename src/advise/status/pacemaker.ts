@@ -10,7 +10,7 @@ import { ailingTroubles, idleTroubles, lacksDevice, pendingTroubles } from './re
 import { splitIn } from './split.ts'
 import { presentViews } from './succession.ts'
 import { inactive, type Line, past, type Trouble, trouble } from './trouble.ts'
-import { isAiling, isDevice, isIntended, isStopped, uncleanAmong, type View } from './view.ts'
+import { isAiling, isDevice, isInMaintenance, isIntended, isStopped, uncleanAmong, type View } from './view.ts'
 
 /** Diagnoses and compares the present views, with causes before their effects. `isComplete`: corosync has all its votes. */
 export function pacemakerTroubles(views: readonly View[], isComplete: boolean): readonly Trouble[] {
@@ -304,6 +304,10 @@ function uncleanTrouble(name: string, at: Line, isOnline: boolean, wasTried: boo
         : view.coordinator?.quorate === false
           ? 'Without quorum the cluster by default does not fence it.'
           : `If it stays unclean, its fencing is probably failing, usually ${usually}.`
+  if (!wasTried && !hasNoDevice && isInMaintenance(view)) {
+    const held = `${name} is unclean: until it is fenced, what it ran is not started elsewhere. ${cause} The cluster fences no node while maintenance-mode is on.`
+    return trouble('error', at, held, `to have ${name} fenced and its resources recovered, reset maintenance-mode`)
+  }
   const word = shellWord(name)
   const look = hasNoDevice
     ? 'configure a fence device'

@@ -1,5 +1,5 @@
 import { readFencingEntry } from '../../formats/cib/text/fencing-entry.ts'
-import { namesIn, statusLine } from '../../formats/cib/text/status-lines.ts'
+import { keepsStopped, namesIn, statusLine } from '../../formats/cib/text/status-lines.ts'
 import { dateIn } from './dates.ts'
 import { type FailedAction, failedAction } from './failed-action.ts'
 import type { Line } from './trouble.ts'
@@ -58,12 +58,20 @@ export const isPromoted = ({ words }: Instance): boolean => /\b(?:Masters?|Promo
 export const isUnpromoted = ({ words }: Instance): boolean => /\b(?:Slaves?|Unpromoted)\b/.test(words)
 export const isIntended = ({ words }: Instance): boolean => /disabled|target-role|unmanaged|maintenance/.test(words)
 
+const maintained = new WeakMap<View, boolean>()
+
+/** Whether the whole cluster is in maintenance. With stop-all-resources the banner is the same, but its second line differs. */
+export function isInMaintenance(view: View): boolean {
+  const has = (part: string) => view.lines.some(({ text }) => text.includes(part))
+  const isOn = maintained.get(view) ?? (has('Resource management is DISABLED') && !has(keepsStopped))
+  maintained.set(view, isOn)
+  return isOn
+}
+
 /** In maintenance a status only repeats the last result. Pacemaker 2.1.5 marks such an instance as unmanaged. */
-export function isUnmonitored({ words, nodes: hosts }: Instance, { nodes, lines }: View): boolean {
-  if (words.includes('maintenance')) return true
-  if (!words.includes('unmanaged')) return false
-  const isOff = ({ text }: Line) => /^\** ?Resource management is DISABLED/.test(text)
-  return hosts.some(name => nodes.get(name)?.state.startsWith('maintenance')) || lines.slice(0, 64).some(isOff)
+export function isUnmonitored({ words, nodes }: Instance, view: View): boolean {
+  const isOnHeldNode = nodes.length > 0 && nodes.every(name => view.nodes.get(name)?.state.startsWith('maintenance'))
+  return words.includes('maintenance') || isOnHeldNode || isInMaintenance(view)
 }
 
 export function isOnline({ nodes }: View, name = ''): boolean {

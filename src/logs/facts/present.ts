@@ -12,7 +12,15 @@ import { isSameCluster, latestView, presentViews } from '../../advise/status/suc
 import { withLaterCommands } from '../../advise/status/transcript.ts'
 import { contradicted, type Place, type StatusText, type Trouble } from '../../advise/status/trouble.ts'
 import { unitsIn } from '../../advise/status/units.ts'
-import { isAiling, isStopped, isUnmonitored, pendingOf, type View, viewsOf } from '../../advise/status/view.ts'
+import {
+  isAiling,
+  isPromoted,
+  isStopped,
+  isUnmonitored,
+  pendingOf,
+  type View,
+  viewsOf,
+} from '../../advise/status/view.ts'
 import { groupedBy } from '../grouped.ts'
 import { placeOf } from '../told.ts'
 import type { Fact, Stated } from './fact.ts'
@@ -71,7 +79,6 @@ function statusFacts(texts: readonly StatusText[], placements: Placements): Fact
         : fact(at, { kind: 'node-joined', node, ...(view?.coordinator && { why: 'with quorum' }) })
     return state.startsWith('offline') ? fact(at, { kind: 'node-offline', node }) : []
   })
-  const isUnmanaged = view?.lines.some(({ text }) => /^\** ?Resource management is DISABLED/.test(text))
   // Without --inactive, only its failure shows that an instance of a clone is stopped.
   const omitted = shown.flatMap(({ resource, meaning, ...at }) =>
     resource && meaning.includes(staysStopped) ? fact(at, { kind: 'not-running', resource, reason: 'stopped' }) : [],
@@ -87,11 +94,16 @@ function statusFacts(texts: readonly StatusText[], placements: Placements): Fact
     if (
       !isAiling(one) &&
       !isStopped(one) &&
-      (isUnmanaged || (view && isUnmonitored(one, view)) || one.words.includes('failure ignored'))
+      ((view && isUnmonitored(one, view)) || one.words.includes('failure ignored'))
     )
       return type
     if (!isAiling(one) && !isStopped(one))
-      return [...type, ...nodes.map(node => fact(at, { kind: 'running', resource, node }))]
+      return [
+        ...type,
+        ...nodes.map(node =>
+          fact(at, { kind: 'running', resource, node, ...(isPromoted(one) && { value: 'promoted' }) }),
+        ),
+      ]
     // An instance that is disabled, or that a clone has for a node in standby, is not meant to run.
     const isSpare =
       one.set &&

@@ -69,7 +69,7 @@ export const planAccount: Narrator = (period, state) => {
     end,
     outcome: [
       ...outcome,
-      ...(end || plan.to
+      ...(end || plan.to || evidence.some(one => one && one.resource === resource)
         ? []
         : [say`${done}.`, say`Later, ${setting?.end}.`, done ? say`Then ${found ?? begun}.` : say`${begun}.`]),
       setting && end && unended(setting, `a reset of ${setting.first.name}`),
@@ -83,6 +83,7 @@ export const planAccount: Narrator = (period, state) => {
           setting?.first.name === 'standby' &&
           plan.action === 'Stop' &&
           !plan.instance &&
+          !begun &&
           lasting(setting, `No other node was chosen for ${resource}. ${lookUp}`, plan),
       ],
     ],

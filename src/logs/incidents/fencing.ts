@@ -9,7 +9,7 @@ import { closedAt, factOf, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { commandsFor, isOfProxmox, testDevice } from './commands.ts'
-import { recoveryOf } from './recovery.ts'
+import { maintenanceDuring, recoveryOf, resumptionAfter } from './recovery.ts'
 import { missedReset } from './resets.ts'
 import { claim, open, say, sentence, timed, unended, unless } from './sentences.ts'
 
@@ -140,7 +140,9 @@ function afterFailure(period: Period, state: State): Draft {
   const isLast =
     !failure && last.host === node && !state.first('any', { host: node }, last.at + 10 * second) && orderIn(period)
   const notice = state.first(['planned', 'operation-done', 'fence-requested'], { host: first.host })
-  const mayBeFiltered = pacemaker.programs.test(first.program) && !notice && !failure
+  const held = !failure && !back && !factOf(period, 'fence-requested') && maintenanceDuring(first, state)
+  const isHeld = held && held.from.length > 0
+  const mayBeFiltered = pacemaker.programs.test(first.program) && !notice && !failure && !isHeld
   const listDevices = `Check that a device is enabled for the exact name ${node}: see ${commandsFor(failure ?? first, state).devices(node)}, pcmk_host_list and pcmk_host_map.`
   return {
     event: claim(`${node} was to be fenced${failure ? `, but ${describe(failure)}` : ''}`, failure ?? period.main),
@@ -159,11 +161,14 @@ function afterFailure(period: Period, state: State): Draft {
         claim(`It joined again${timed('at', back)}.`, back),
         !failure && say`But after that, ${state.all('boot', { node }, first.at).at(0)}.`,
         say`But ${offline}: if it is newer than the logs, recovery no longer waits for that.`,
+        held,
         isLast && claim(`The log of ${node} ends there, as it does after a successful one.`, last),
         isAwaited && claim('Its resources are not recovered until it is fenced, or confirmed to be off.', last),
       ],
+      !beaten && back?.program !== 'status' && resumptionAfter(back, state),
     ],
     advice: [
+      isHeld && `To have ${node} fenced and its resources recovered, end the maintenance.`,
       failure?.kind === 'no-device' && !complaint ? listDevices : claim(sign?.explanation?.advice ?? testDevice, sign),
     ],
     covers: devices,

@@ -13,7 +13,7 @@ const fenced = `01:00 n1 n2 (node 2) has left\n01:00 n1 decided to fence n2: pee
   01:00 n1 decided to move db from n2 to n1: n2 is lost\n01:01 n1 n2 is fenced\n`
 const tokenLost = '00:10 n2 gathering: token lost in operational\n00:12 n2 formed ring 1.12 with 1 2 3\n'
 const primaryFailed = `00:00 n2 db does not run any more\n00:00 n2 decided to recover db:1 on n2: it has failed
-  00:01 n2 decided to promote db:0 on n1\n00:03 n2 start of db done\n00:09 n2 decided to promote db:1 on n2\n`
+  00:01 n2 demote of db failed with 7 (not running)\n00:01 n2 decided to promote db:0 on n1\n00:03 n2 start of db done\n00:09 n2 decided to promote db:1 on n2\n`
 
 test.each([
   [
@@ -56,7 +56,7 @@ test.each([
   [
     'the restart of a primary is over only with its promotion, and the last decision counts',
     [primaryFailed],
-    /^What: [^\n]*"not running"\. \(.*\n.*\nOver: +In part: db was started on n2\. No recognised line shows its promotion/,
+    /^What: [^\n]*"not running"\. \(.*\n.*\nOver: +In part: db was started on n2\. No recognised line shows db promoted/,
   ],
   ['then it is', [`${primaryFailed}00:10 n2 promote of db done`], /Over: +Yes/],
   [
@@ -148,4 +148,67 @@ test('the copies of a message are quoted once', async () => {
     `00:00 nginx(web) ERROR: ${bind} ${bind} ${bind}\n00:00 nginx(web) ERROR: ${bind.replaceAll('"', '&quot;')}`,
   )
   expect(await firstLines([log])).toContain(`said "${bind}".`)
+})
+
+const restarted = `00:00 n1 fs does not run any more\n00:01 n1 stop of web done\n00:02 n1 stop of fs done\n00:03 n1 start of fs done\n`
+const demoted = `00:00 n1 db does not run any more\n00:01 n1 demote of db done\n00:02 n1 stop of db done\n00:03 n1 start of db done\n`
+
+test.each([
+  ['a restart is not over while what depends on it is stopped', restarted, /Over: +In part: .*shows web running again/],
+  [
+    'it is over with the last start',
+    `${restarted}00:25 n1 start of web done`,
+    /Over: +Yes, as of 10:00:25: fs .*then web/,
+  ],
+  [
+    'a resource that was disabled meanwhile is not awaited',
+    restarted.replace('\n', '\n00:00 n1 decided to stop web on n1: its target-role is Stopped\n'),
+    /Over: +Yes, as of 10:00:03/,
+  ],
+  ['a demoted primary is awaited without any decision', demoted, /Over: +In part: .*shows db promoted again/],
+  ['its promotion is the end', `${demoted}00:20 n1 promote of db done`, /Over: +Yes, as of 10:00:20/],
+  [
+    'a failure long after the cure of another has no common cause',
+    `${restarted}00:04 n1 start of web done\n00:40 n1 db does not run any more`,
+    /^What: [^\n]*monitor of db on n1 failed with "not running"\. \(/,
+  ],
+  [
+    'a failure at the end of a maintenance may be older',
+    `00:00 n1 maintenance of n1 is now on\n00:30 n1 maintenance of n1 is now off\n00:30 n1 db does not run any more`,
+    /may have failed at any time since 10:00:00/,
+  ],
+  [
+    'maintenance-mode holds up a failover',
+    '00:00 n1 maintenance-mode is now on\n00:30 n1 n2 (node 2) has left',
+    /Over: .*neither fences the node/,
+  ],
+  [
+    'the starts after a standby are awaited, and replace the verdict that there is no node',
+    `00:00 n2 standby of n3 is now on\n00:00 n2 decided to stop fs on n3: n3 is in standby\n00:00 n2 decided to stop db on n3: n3 is in standby
+     00:20 n2 decided to start fs on n2\n00:20 n2 decided to start db on n2\n00:21 n2 start of fs done`,
+    /Over: +In part: fs .*shows db running again.*\nDo: +Nothing/,
+  ],
+  [
+    'the return of a node that could not be fenced lets its resources start',
+    `${fenced.replace('n2 is fenced', 'power could not fence n2: no answer')}01:30 n1 n2 (node 2) has joined\n01:32 n1 start of db done`,
+    /It joined again at 10:01:30\. Then db was started on n1/,
+  ],
+  [
+    'a loss of quorum says what follows if the node itself had nothing to stop',
+    '00:00 n1 quorate: 2 of 3 votes, quorum 2\n00:01 n1 stop of db done\n01:30 n1 n2 (node 2) has left\n01:30 n1 not quorate: 1 of 3 votes, quorum 2',
+    /lost quorum\. Without quorum a node by default runs no resources/,
+  ],
+])('%s', async (_, log, expected) => {
+  expect(await firstLines([musterJournal(log)])).toMatch(expected)
+})
+
+test.each([
+  ['Nothing is started or stopped: maintenance-mode is on', 'fences no node while maintenance-mode is on'],
+  ['Everything is stopped: stop-all-resources is on', 'its fencing is probably failing'],
+])('the status of an unclean node with "%s"', async (note, expected) => {
+  const status = statusOf(
+    '* Online: [ n1 ]\n* UNCLEAN (to be fenced): [ n2 ]',
+    `* pdu (stonith:fence_apc): Started n1\n${note}`,
+  )
+  expect(await firstLines([], status)).toContain(expected)
 })

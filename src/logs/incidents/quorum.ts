@@ -1,6 +1,6 @@
 import { duration } from '../duration.ts'
 import { nodeList } from '../facts/describe.ts'
-import { type Fact, minute, second, skew, unnamedHost } from '../facts/fact.ts'
+import { type Fact, isOfFenceDevice, minute, second, skew, unnamedHost } from '../facts/fact.ts'
 import { factOf } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
@@ -46,14 +46,16 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
     const others = state
       .all('quorum-lost', {}, first.at - skew, first.at + skew)
       .filter(({ host }) => host !== node && ![host, node].includes(unnamedHost))
+    const isSilent =
+      state.first('operation-done') && state.all('planned', { node }, first.at - 10 * second).every(isOfFenceDevice)
     const added = `It came with a reload of corosync.conf, which may have added a node${end ? ': quorum then waits until that has joined' : ' that has not joined'}.`
     return {
       advice,
       outcome: [...outcome, takeoverAfter(period, state)],
-      // The other stacks log what they stop.
+      // The other stacks log what they stop, unless it ran on the lost nodes.
       meaning: [
         claim(`So did ${nodeList(others.map(({ host }) => host))}.`, ...others),
-        ...(commands === ofProxmox ? meaning : []),
+        ...(commands === ofProxmox || isSilent ? meaning : []),
       ],
       reasons: [device !== cause && say`At that time ${device?.first}.`, claim(added, reload)],
       covers: device ? [device] : [],

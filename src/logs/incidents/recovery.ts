@@ -41,6 +41,8 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
     state.all(['operation-begun', ...setbackKinds], { resource }, at + second).at(-1)?.kind === 'operation-begun'
   const setback = [...setbacks, ...unplanned]
     .filter(one => one.action === 'monitor' || !isRetried(one))
+    // A start after a stop takes a new decision, which replaces the verdict of the old one.
+    .filter(one => one.action || since.action !== 'Stop' || one.at > (starts[0]?.at ?? -Infinity) - skew)
     .find(
       ({ action, order, at }) =>
         !action || (action === 'start' ? order > since.order : action === 'monitor' && at > since.at + skew),
@@ -89,6 +91,7 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
     ],
     survived ? claim(doubt, survived) : mayRunTwice && unless(['fenced', {}, from - minute], unfenced, since),
     !end && claim(`${absent} was in maintenance, so the cluster does not recover what ran there.`, unmanaged?.first),
+    !end && !back && since.kind === 'node-lost' && maintenanceDuring(since, state),
   ]
   return { end, outcome, evidence: [...starts, back] }
 }
@@ -99,9 +102,12 @@ function leftStopped({ at }: Fact, plans: readonly Fact[], state: State): Fact[]
   const halts = [...restarts, ...plans.filter(({ action }) => action === 'Stop')]
   return halts.flatMap(({ resource, instance, at }) => {
     const results = state.all(['operation-done', 'running'], { resource }, at)
-    const [stop] = results.every(({ action }) => action === 'stop') ? results : []
+    const begun = state.all('operation-begun', { resource }, at).find(one => state.first('any', { host: one.node }))
+    const [stop = begun] = results
     const isMoved = state.all('planned', { resource }, at).some(({ to }) => to)
-    return stop && !instance && !isMoved && !isOfFenceDevice(stop) ? stop : []
+    return stop && results.every(({ action }) => action === 'stop') && !instance && !isMoved && !isOfFenceDevice(stop)
+      ? stop
+      : []
   })
 }
 
@@ -131,6 +137,23 @@ function signOfSurvival({ node, at }: Fact, starts: readonly Fact[], state: Stat
   const isKept = ({ resource }: Fact) =>
     state.all('operation-done', { resource, node }, -Infinity, at).at(-1)?.action !== 'stop'
   return isMutual && (starts.length === 0 || starts.some(isKept)) ? last : undefined
+}
+
+/** Says what was started when a node had joined again. */
+export function resumptionAfter(back: Fact | undefined, state: State): Claim {
+  const starts = back ? startsAfter({ ...back, kind: 'planned' }, [], state) : []
+  return claim(`Then ${startedText(starts)}.`, ...starts)
+}
+
+/** Finds the maintenance of the whole cluster, if that has begun before a fact and lasts. */
+export function maintenanceDuring({ at }: Fact, state: State): Claim {
+  const held = state
+    .current('switched-off', at, Infinity)
+    .find(({ first, end }) => first.name === 'maintenance-mode' && !end)
+  return claim(
+    'While maintenance-mode is on, the cluster neither fences the node nor recovers what ran there.',
+    held?.first,
+  )
 }
 
 /** Says where the resources were started that a node gave up when it lost quorum. */
@@ -169,7 +192,7 @@ function startsAfter(since: Fact, plans: readonly Fact[], state: State): Fact[] 
 }
 
 /** Says where resources were started or promoted, in a clause. */
-function startedText(starts: readonly Fact[]): string {
+export function startedText(starts: readonly Fact[]): string {
   const places = groupedBy(starts, ({ action, name, node }) =>
     name === 'migration' ? `migrated to ${node}` : `${action === 'promote' ? 'promoted' : 'started'} on ${node}`,
   )

@@ -6,11 +6,12 @@ import type { Candidate, Claim } from '../state/claims.ts'
 import { closedAt, factOf, type Period } from '../state/periods.ts'
 import { aftermath, type State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
+import { agentMessages, isAbout } from './agents.ts'
 import { cleanUp, commandsFor, isOfProxmox, testDevice } from './commands.ts'
 import { actionsIn, isRedefinition } from './decisions.ts'
+import { interruptionsOf, recoveryText } from './dependents.ts'
 import {
   claim,
-  isKnownFault,
   lasting,
   namesIn,
   open,
@@ -22,8 +23,6 @@ import {
   unended,
   unless,
 } from './sentences.ts'
-
-const results = ['operation-done', 'operation-failed', 'running'] as const
 
 /** Explains the failed operations of one resource, and its recovery. */
 export const operationAccount: Narrator = (period, state, general) => {
@@ -40,7 +39,9 @@ export const operationAccount: Narrator = (period, state, general) => {
   // The scheduler recovers a resource only while it is failed, so the record is then a present one.
   const isRecalled = recoveries.length === 0 && facts.every(({ kind, when }) => kind === 'failure-on-record' && !when)
   const plans = state.all('planned', { resource }, first.at, last.at + 5 * second)
-  const { promotion, isAwaited } = promotionAfter(period, state)
+  const promotion = promotionAfter(period, state)
+  const { pending, resumed } = interruptionsOf(period, state)
+  const isAwaited = pending.length > 0
   const standby = plans.find(({ why }) => why?.endsWith('(on-fail=standby)'))
   const held =
     recoveries.length + bans.length === 0 && main.action === 'monitor'
@@ -71,7 +72,7 @@ export const operationAccount: Narrator = (period, state, general) => {
   const isRedefined = (one: Fact) => one.resource === resource && isRedefinition(one)
   const done = state.all('operation-done', { resource }, first.at, (end ?? last).at)
   const forNow = say`For now: ${end}${timed('at', end)}.`
-  const unpromoted = say`In part: ${end}. No recognised line shows its promotion on ${promotion?.to ?? promotion?.node}.`
+  const recovered = isLoop && !isAwaited ? forNow : end && recoveryText(end, first, { pending, resumed })
   return {
     event: claim(failures.map(({ text }) => text).join(', and '), ...failures.flatMap(({ from }) => from)),
     meaning: [
@@ -88,6 +89,7 @@ export const operationAccount: Narrator = (period, state, general) => {
       ],
       say`${state.first('failure-ignored', { resource }, first.at, Math.min(last.at + 5 * second, closedAt(period)))}.`,
       claim(`It failed again after the cleanup or expiry${timed('at', cleanup)}.`, cleanup),
+      maintenanceBefore(first, state),
       alongside(period, state),
       claim(
         main.action === 'start'
@@ -106,9 +108,10 @@ export const operationAccount: Narrator = (period, state, general) => {
     ...reasons,
     cause: general.cause ?? state.current('plan', first.at, minute).findLast(one => one.facts.some(isRedefined)),
     ...(isRecalled && bans.length + plans.length === 0 && { severity: 'possible' }),
+    end: resumed.at(-1) ?? end,
     ...((stillStopped(period, state) || lostInstance(period, state) || isAwaited) && { end: undefined }),
     outcome: [
-      outcomeOf(period, main, end && (isAwaited ? unpromoted : isLoop ? forNow : general.outcome[0]), state),
+      outcomeOf(period, main, end && recovered, state),
       end?.kind === 'running' &&
         say`Then ${state.all('planned', { resource }, end.at, end.at).find(one => one.to && one.order > end.order)}.`,
       end
@@ -121,7 +124,7 @@ export const operationAccount: Narrator = (period, state, general) => {
     advice: [
       agents[0]?.aspect === 'fence-device' && !agents[0].first.explanation && claim(testDevice, agents[0].first),
       ...advice,
-      isAwaited && `See ${commandsFor(main, state).status} for whether ${resource} is promoted by now.`,
+      isAwaited && `See ${commandsFor(main, state).status} for whether the recovery has finished by now.`,
       [
         claim(cleanUp(main, commandsFor(main, state)), relapse),
         ...remediesFor(period, main, bans, state),
@@ -139,18 +142,23 @@ export const operationAccount: Narrator = (period, state, general) => {
   }
 }
 
-/** Finds the last decision on who takes the role after a failure. It is awaited if the log of that node has no promotion yet. */
-function promotionAfter({ first, last, repair }: Period, state: State): { promotion?: Fact; isAwaited?: boolean } {
+/** Finds the last decision on who takes the role after a failure. */
+function promotionAfter({ first, last, repair }: Period, state: State): Fact | undefined {
   const { resource } = first
   const done = state.all('operation-done', { resource }, last.at).find(({ action }) => action === 'promote')
-  const promotion = state
+  return state
     .all('planned', { resource }, first.at, Math.min(done?.at ?? Infinity, last.at + minute / 2))
     .findLast(({ action, order }) => action === 'Promote' && order < (repair?.order ?? Infinity))
-  if (!promotion) return {}
-  const isPromoted = ({ action, value }: Fact) => action === 'promote' || value
-  const results = state.all(['operation-done', 'running'], { resource }, first.at)
-  const isLogged = results.some(({ host }) => host === (promotion.to ?? promotion.node))
-  return { promotion, isAwaited: isLogged && !results.some(isPromoted) }
+}
+
+/** Nothing is monitored in maintenance, so a failure that is found at its end may be as old as the maintenance. */
+function maintenanceBefore({ node, resource, at, action }: Fact, state: State): Claim {
+  const ended = state.current('switched-off', at, Infinity).find(({ first, end }) => {
+    const isMeant = first.resource ? first.resource === resource : [node, 'the cluster'].includes(first.node)
+    return action === 'monitor' && isMeant && first.name?.startsWith('maintenance') && end && end.at <= at + second
+  })
+  const text = `That was found at the end of a maintenance, so it may have failed at any time${timed('since', ended?.first) || ' during it'}.`
+  return claim(text, ended?.end, ended?.first)
 }
 
 /** Finds the latest failure of the resource, if that is of a later period which has not ended either. */
@@ -289,7 +297,10 @@ function banOf(bans: readonly Period[], failure: Fact): Claim | undefined {
 function alongside(period: Period, state: State): Candidate {
   const failure = period.first
   const isFound = ({ kind, action }: Fact) => kind !== 'failure-on-record' && action === 'monitor'
-  const near = state.near('operation', failure.at, minute).map(({ first }) => first)
+  const isCuredBefore = (one: Period, other: Period) => one.end && one.end.at < other.first.at - aftermath
+  const near = state
+    .near('operation', failure.at, minute)
+    .flatMap(one => (isCuredBefore(one, period) || isCuredBefore(period, one) ? [] : one.first))
   const others = near.filter(one => isFound(one) && one.resource !== failure.resource && one.at <= closedAt(period))
   const text = `${namesIn(others, 'resource', 3)} failed within the same minute, which suggests a common cause.`
   return isFound(failure) && claim(text, ...others)
@@ -320,24 +331,6 @@ function failureOf(reports: readonly Fact[]): Claim {
   const others = distinctBy(all, ({ node }) => node).filter(({ node }) => node !== best.node)
   const also = others.length > 0 ? ` (and failed on ${nodeList(others.map(({ node }) => node))} too)` : ''
   return claim(describe(resultOf(best)) + also, best, ...others)
-}
-
-/** Whether an agent's line concerns the resource of a period. Proxmox names a guest by its number, and a fence agent no resource. */
-function isAbout({ first: { kind, resource, name, host }, last }: Period, { first, facts }: Period): boolean {
-  if (!facts.some(one => one.host === host || one.node === host) && host !== 'this node') return false
-  if (kind === 'fence-agent-error') return isOfFenceDevice(first) || last.device === first.resource
-  return resource === first.resource || (name !== undefined && first.resource?.endsWith(`:${name}`) === true)
-}
-
-/** Quotes what the agent logged during the failed operations, and the reasons in their results. */
-function agentMessages(agents: readonly Period[], failures: readonly Fact[], state: State): Claim {
-  // The name of a host may differ from that of its node.
-  const isThere = ({ node }: Period) => failures.some(one => one.node === node) || !state.first(results, { node })
-  const isOf = ({ at, action }: Fact) =>
-    failures.some(one => at >= one.at - 2 * minute && at <= one.at + 2 * second && (!action || action === one.action))
-  const logged = agents.flatMap(one => (isThere(one) ? one.facts : [])).filter(isOf)
-  const given = failures.filter(({ kind }) => kind !== 'operation-timeout')
-  return quoting(lead(logged[0]), [...logged, ...given], one => (given.includes(one) ? resultOf(one).why : one.reason))
 }
 
 /** Explains a resource that the scheduler found on several nodes. One node's log may have its stop, but not the start elsewhere. */
@@ -372,27 +365,5 @@ export const banAccount: Narrator = (period, state, { advice }) => {
     meaning: [kind === 'banned' && lasting(period, 'It may not run there until its failures are cleaned up.')],
     reasons: [quoting(lead(said[0]), said), isInfinite(value) && meaningOfInfinity.trim(), result],
     advice: [`See ${commandsFor(period.main, state).status} for how ${resource} failed.`, ...advice],
-  }
-}
-
-/** Explains the errors of a resource agent or a fence agent. An agent also logs errors during operations that succeed. */
-export const agentAccount: Narrator = (period, state) => {
-  const { facts, end } = period
-  const main = facts.find(isKnownFault) ?? period.main
-  const { kind, resource, host, at, action } = main
-  const agent = resource ? `the ${main.unit ? 'unit' : 'agent'} of ${resource}` : (main.device ?? main.program)
-  const did = kind === 'agent-output' ? 'printed a message' : 'reported an error'
-  const errors = state.all('error', { host }, at, at + 2 * second).filter(({ order }) => order > main.order)
-  const next = !facts.some(one => one.explanation) && quoting('Then the host logged', errors.slice(0, 1))
-  const isDoubtful = (kind === 'agent-output' && !isKnownFault(main)) || (end && end.at - at < minute)
-  return {
-    event: claim(
-      `${agent} on ${main.node} ${did}${action ? ` during ${resource ? 'its' : 'the action'} ${action}` : ''}`,
-      main,
-    ),
-    ...(isDoubtful && { severity: 'possible' }),
-    // A stop succeeds also where the error persists.
-    ...(end?.action === 'stop' && action !== 'stop' && { end: undefined, outcome: [say`After that, ${end}.`] }),
-    reasons: [quoting(lead(main), facts), next],
   }
 }

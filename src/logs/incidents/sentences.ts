@@ -74,10 +74,8 @@ export function quoting(lead: string, facts: readonly Fact[], messageOf = (fact:
   const all = [...distinct].filter(([text]) => text.length > 2)
   const known = all.findIndex(([, fact]) => isKnownFault(fact))
   const some = all.filter((_, i) => i === 0 || i === known || i >= all.length - 2)
-  return claim(
-    `${lead} ${some.map(([message]) => `"${withoutRepetitions(message)}"`).join(', then ')}.`,
-    ...some.map(([, fact]) => fact),
-  )
+  const quoted = new Set(some.map(([message]) => `"${withoutRepetitions(message)}"`))
+  return claim(`${lead} ${[...quoted].join(', then ')}.`, ...some.map(([, fact]) => fact))
 }
 
 /** Removes what differs between the copies of a message: the agent's own prefix, and the escapes of the CIB. */

@@ -1,0 +1,49 @@
+import { leadOfMessage as lead } from '../facts/describe.ts'
+import { type Fact, isOfFenceDevice, minute, resultOf, second } from '../facts/fact.ts'
+import type { Claim } from '../state/claims.ts'
+import type { Period } from '../state/periods.ts'
+import type { State } from '../state/state.ts'
+import type { Narrator } from './account.ts'
+import { claim, isKnownFault, quoting, say } from './sentences.ts'
+
+const results = ['operation-done', 'operation-failed', 'running'] as const
+
+/** Explains the errors of a resource agent or a fence agent. An agent also logs errors during operations that succeed. */
+export const agentAccount: Narrator = (period, state) => {
+  const { facts, end } = period
+  const main = facts.find(isKnownFault) ?? period.main
+  const { kind, resource, host, at, action } = main
+  const agent = resource ? `the ${main.unit ? 'unit' : 'agent'} of ${resource}` : (main.device ?? main.program)
+  const did = kind === 'agent-output' ? 'printed a message' : 'reported an error'
+  const errors = state.all('error', { host }, at, at + 2 * second).filter(({ order }) => order > main.order)
+  const next = !facts.some(one => one.explanation) && quoting('Then the host logged', errors.slice(0, 1))
+  const isDoubtful = (kind === 'agent-output' && !isKnownFault(main)) || (end && end.at - at < minute)
+  return {
+    event: claim(
+      `${agent} on ${main.node} ${did}${action ? ` during ${resource ? 'its' : 'the action'} ${action}` : ''}`,
+      main,
+    ),
+    ...(isDoubtful && { severity: 'possible' }),
+    // A stop succeeds also where the error persists.
+    ...(end?.action === 'stop' && action !== 'stop' && { end: undefined, outcome: [say`After that, ${end}.`] }),
+    reasons: [quoting(lead(main), facts), next],
+  }
+}
+
+/** Whether an agent's line concerns the resource of a period. Proxmox names a guest by its number, and a fence agent no resource. */
+export function isAbout({ first: { kind, resource, name, host }, last }: Period, { first, facts }: Period): boolean {
+  if (!facts.some(one => one.host === host || one.node === host) && host !== 'this node') return false
+  if (kind === 'fence-agent-error') return isOfFenceDevice(first) || last.device === first.resource
+  return resource === first.resource || (name !== undefined && first.resource?.endsWith(`:${name}`) === true)
+}
+
+/** Quotes what the agent logged during the failed operations, and the reasons in their results. */
+export function agentMessages(agents: readonly Period[], failures: readonly Fact[], state: State): Claim {
+  // The name of a host may differ from that of its node.
+  const isThere = ({ node }: Period) => failures.some(one => one.node === node) || !state.first(results, { node })
+  const isOf = ({ at, action }: Fact) =>
+    failures.some(one => at >= one.at - 2 * minute && at <= one.at + 2 * second && (!action || action === one.action))
+  const logged = agents.flatMap(one => (isThere(one) ? one.facts : [])).filter(isOf)
+  const given = failures.filter(({ kind }) => kind !== 'operation-timeout')
+  return quoting(lead(logged[0]), [...logged, ...given], one => (given.includes(one) ? resultOf(one).why : one.reason))
+}
