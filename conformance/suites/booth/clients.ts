@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import path from 'node:path'
 import { readBoothConf } from '../../../src/formats/booth/booth-conf.ts'
 import { a, addresses, arbitrator, b, Members, type Program, times } from './members.ts'
@@ -71,7 +70,8 @@ function booth(authfile: string | null): Scenario['play'] {
       await transcribe('booth list')
       if (authfile !== null) {
         const wrong = members.file('wrong.conf')
-        members.writeKey('other', randomBytes(64))
+        // The key is fixed: with one that begins with a zero byte, booth's client does not check the reply.
+        members.writeKey('other', Buffer.alloc(64, 0xe1))
         members.configure(`ticket = "shop"\n${times}`, 'other', wrong)
         for (const line of ['booth list', 'booth grant -F shop']) await transcribe(line, a, wrong)
         await transcribe('booth list')
