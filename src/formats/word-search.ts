@@ -27,7 +27,7 @@ export function wordSearch(words: readonly string[]): WordSearch {
     const table = transitions
     let state = byteValues
     for (let at = from; ; follow(state, bytes[at] as number)) {
-      // This loop calls nothing, so V8 keeps both arrays in registers, which nearly halves its time.
+      // The inner loop is faster without a call, so the outer one computes the missing transitions.
       let next = state
       for (; at < until; at++) {
         next = table[(state + (bytes[at] as number)) | 0] as number

@@ -11,6 +11,7 @@ import { type Instance, isAiling, isIntended, isPromoted, isStopped, isUnmonitor
 /** The effect of a failure that keeps one instance of a clone stopped. */
 export const staysStopped = 'its instance there stays stopped'
 
+/** A status does not show whether a resource in maintenance still runs. */
 export const unmonitored = 'It is shown as running, but nothing monitors it during the maintenance.'
 
 const stopped = 'it is stopped'
@@ -140,9 +141,9 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
   if (/DEGRADED/i.test(failure.outcome)) return { severity: 'open', now: 'It runs, but its agent finds it degraded.' }
   const promoted = own.filter(isPromoted).flatMap(one => one.nodes)
   const role = promoted.length > 0 && !promoted.includes(node) ? `, and is promoted on ${some(promoted)}` : ''
-  if (own.every(one => isUnmonitored(one, view))) return { severity: 'note', now: unmonitored }
-  if (healthy.includes(node))
-    return { severity: 'note', now: `It runs there now${role}; the record stays until a cleanup or failure-timeout.` }
+  const isUnknown = own.every(one => isUnmonitored(one, view))
+  const runs = `It runs there now${role}; the record stays until a cleanup or failure-timeout.`
+  if (healthy.includes(node)) return { severity: 'note', now: isUnknown ? unmonitored : runs }
   const hosts = some([...new Set(healthy)])
   // Without --inactive, crm_mon omits the stopped instances of a clone.
   const isMissing = own.some(one => one.set) && nodes.get(node)?.state.startsWith('online')
@@ -152,14 +153,16 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
     return { severity: 'error', effect: staysStopped, now }
   if (isMissing && !isMeant && own.some(one => isStopped(one) && one.nodes.includes(node)))
     return { severity: 'open', effect: 'its instance there is stopped', now }
+  const doubt = isUnknown ? ` ${unmonitored}` : ''
+  const isOn = `It ${isUnknown ? 'was started' : 'runs'} on ${hosts}${isUnknown ? '' : ' now'}`
   if (isBanned && !bars(failure))
     return {
       severity: 'note',
-      now: `It runs on ${hosts} now, and has reached its migration threshold on ${node}.`,
+      now: `${isOn}, and has reached its migration threshold on ${node}.${doubt}`,
       isBarred: true,
     }
   const ban = bars(failure) ? `, and by default this failure keeps it off ${node} until a cleanup` : ''
-  return { severity: 'note', now: `It runs on ${hosts} now${ban}.`, isBarred: bars(failure) }
+  return { severity: 'note', now: `${isOn}${ban}.${doubt}`, isBarred: bars(failure) }
 }
 
 /** `alsoOn` lists the other nodes with the same failure. */

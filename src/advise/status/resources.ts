@@ -10,6 +10,7 @@ import {
   type Instance,
   isAiling,
   isDevice,
+  isInMaintenance,
   isIntended,
   isOnline,
   isPromoted,
@@ -179,8 +180,7 @@ export function causeOfStop(view: View): string {
   if (unpromoted) return `That may follow from ${unpromoted.set?.name}, which has no promoted instance.`
   if (view.lines.some(({ text }) => /^\S+ (?:revoked|granted \[standby\])/.test(text)))
     return 'That may follow from a ticket that this site does not hold.'
-  if (view.lines.some(({ text }) => text.includes('Resource management is DISABLED')))
-    return 'The cluster starts nothing while it is in maintenance.'
+  if (isInMaintenance(view)) return 'The cluster starts nothing while it is in maintenance.'
   const disabled = instances.find(one => isStopped(one) && /disabled|target-role/.test(one.words))
   if (disabled)
     return `That may follow from ${disabled.resource}, which is disabled, or from a constraint that allows no online node.`

@@ -212,3 +212,20 @@ test.each([
   )
   expect(await firstLines([], status)).toContain(expected)
 })
+
+test('a failed start still bars its node while the resource is in maintenance on another', async () => {
+  const failure = failed.replace('monitor failed with 9', 'start failed with 1').replace('interval 2s, ', '')
+  const status = statusOf('* Online: [ n1 n2 ]', `* db (ocf:heartbeat:pgsql): Started n1 (maintenance)\n${failure}`)
+  expect(await firstLines([], status)).toMatch(/Why: .*keeps it off n2 until a cleanup\..*nothing monitors it/)
+})
+
+test.each([
+  ['fails to start', '00:05 n1 start of web failed with 1 (error)', /^What: .*start of web on n1 failed/],
+  [
+    'returns after a restart of the daemon',
+    '00:20 n1 started for the 2nd time, on 192.0.2.1:5405\n00:30 n1 start of web done',
+    /Over: +Yes, as of 10:00:30/,
+  ],
+])('a dependent resource that %s', async (_, rest, expected) => {
+  expect(await firstLines([musterJournal(restarted + rest)])).toMatch(expected)
+})
