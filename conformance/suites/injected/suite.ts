@@ -11,6 +11,7 @@ import { damaged } from './damage.ts'
 import { checkHistories } from './histories.ts'
 import { history, oneFault, type Play, record } from './record.ts'
 import { detailLogs, inFolder, logsIn, systemLogs, truthIn } from './saved.ts'
+import { mistakesWithSlowStarts } from './slow-start.ts'
 import { falsehoods, omissions } from './truth.ts'
 
 const archive = (name: string): string => path.join(packageRoot(), 'conformance/suites/injected', `${name}.tar.xz`)
@@ -18,7 +19,7 @@ const seedsFrom = (first: number, count: number) => Array.from({ length: count }
 
 /**
  * Diagnoses recorded runs, each with one injected fault or none. The fault must be the first answer, and no statement may be false,
- * not even if lines are dropped, repeated or cut off. MUSTER_TIMES multiplies the number of damaged copies.
+ * not even if lines are dropped, repeated or cut off, or a start is slow. MUSTER_TIMES multiplies the number of damaged copies.
  */
 export async function injected(): Promise<SuiteResult> {
   return await inFolder(folder => {
@@ -103,6 +104,9 @@ async function checkRuns(suite: string, folder: string): Promise<SuiteResult> {
       }
       looks += 1 + copies
     }
+    const slow = name.startsWith('guests') ? [] : await mistakesWithSlowStarts(truth, system)
+    lines.push(...slow.flat())
+    looks += slow.length
     counts.set(truth.fault, (counts.get(truth.fault) ?? 0) + 1)
     if (lines.length > 0)
       failures.push({ name: `${name} (${truth.fault} on ${truth.node})`, lines: [...new Set(lines)] })

@@ -125,7 +125,8 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
 /** A second corosync on a host ends at once, and the first keeps running. */
 function withoutSecondStarts(facts: readonly Fact[]): Fact[] {
   const refusals = facts.filter(({ reason }) => reason?.startsWith('Another Corosync instance is already running'))
-  return facts.filter(one => one.kind !== 'started' || !refusals.some(other => areLoggedTogether(one, other)))
+  const isOfSecond = ({ kind, count }: Fact) => kind === 'started' || (kind === 'daemon-died' && count === '18')
+  return facts.filter(one => !isOfSecond(one) || !refusals.some(other => areLoggedTogether(one, other)))
 }
 
 const endsRun =

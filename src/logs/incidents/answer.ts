@@ -119,7 +119,8 @@ function missingCause({ period, event: { from } }: Account): Claim {
 
 /** Names the gravest effect of an incident, unless the answer says already how the resources were recovered. */
 function effectOf({ path: [{ period: own, onset, end, meaning }], parts }: Incident): Claim | undefined {
-  if (own.aspect === 'overlap' || (end && /^(?:operation|membership)$/.test(own.aspect))) return undefined
+  if (own.aspect === 'overlap' || (own.aspect === 'operation' && own.end) || (own.aspect === 'membership' && end))
+    return undefined
   const isFencing = own.aspect === 'fencing'
   const notable = isFencing
     ? ['blocked', 'dlm']

@@ -38,7 +38,9 @@ export const planAccount: Narrator = (period, state) => {
   const trigger = cause ? undefined : (changes.findLast(({ name, value }) => name ?? value) ?? changes.at(-1))
   const saved = state.first('input-saved', {}, at, at + second)
   const { end, outcome, evidence } = recoveryOf(plan, facts, state)
-  const done = state.first('operation-done', { resource }, at, at + 10 * minute)
+  const done = state
+    .all('operation-done', { resource }, at, at + 10 * minute)
+    .find(one => one.at > at || one.action !== 'start')
   const begun = state.first('operation-begun', { resource }, at + second, at + 10 * minute)
   const found =
     done && state.all('running', { resource }, done.at).find(one => one.name === 'probe' && one.order > done.order)
@@ -71,7 +73,7 @@ export const planAccount: Narrator = (period, state) => {
       ...outcome,
       ...(end || plan.to || evidence.some(one => one && one.resource === resource)
         ? []
-        : [say`${done}.`, say`Later, ${setting?.end}.`, done ? say`Then ${found ?? begun}.` : say`${begun}.`]),
+        : [say`${done}.`, say`Later, ${setting?.end}.`, say`Then ${found}.`]),
       setting && end && unended(setting, `a reset of ${setting.first.name}`),
     ],
     advice: [

@@ -1,64 +1,43 @@
 import { describe } from '../facts/describe.ts'
-import { type Fact, isOfFenceDevice, minute } from '../facts/fact.ts'
-import { distinctBy } from '../grouped.ts'
+import { type Fact, second } from '../facts/fact.ts'
 import type { Claim } from '../state/claims.ts'
 import type { Period } from '../state/periods.ts'
+import { changesIn, type Shortfall, shortfallsFrom } from '../state/shortfalls.ts'
 import type { State } from '../state/state.ts'
-import { startedText } from './recovery.ts'
-import { claim, namesIn, open, overSince } from './sentences.ts'
+import { lackingIn, servesClients, startedText, startsIn } from './recovery.ts'
+import { claim, open, overSince } from './sentences.ts'
 
 /** What the recovery of a resource has interrupted: the resources that depend on it, and a promoted role. */
 export interface Interruptions {
-  /** The stops and demotions that nothing has undone. */
-  readonly pending: readonly Fact[]
+  readonly pending: readonly Shortfall[]
   /** The starts and promotions that have undone the others after the resource itself was back. */
   readonly resumed: readonly Fact[]
 }
 
-/** Takes the results between a failure and its end, since only the DC logs which resources depend on the failed one. */
-export function interruptionsOf({ first, facts, end }: Period, state: State): Interruptions {
+/** Takes the shortfalls between a failure and its end, since only the DC logs which resources depend on the failed one. */
+export function interruptionsOf({ first, end }: Period, state: State): Interruptions {
   if (end?.kind !== 'operation-done') return { pending: [], resumed: [] }
-  const between = state.all('operation-done', {}, first.at, end.at).filter(({ order }) => order < end.order)
   const failed = new Set(state.current('operation', end.at, end.at - first.at).map(one => one.first.resource))
-  const isOfDependent = ({ resource, at }: Fact) =>
-    !failed.has(resource) &&
-    state
-      .all('planned', { resource }, first.at, at)
-      .every(({ action, to }) => action !== 'Stop' && (!to || state.first('any', { host: to })))
-  const halts = [...facts, ...between].filter(one =>
-    one.action === 'demote'
-      ? one.resource === first.resource
-      : one.action === 'stop' && one.order > first.order && !isOfFenceDevice(one) && isOfDependent(one),
-  )
-  const undone = distinctBy(halts.toReversed(), ({ resource }) => resource).map(halt => {
-    const later = state.all(['operation-done', 'running'], { resource: halt.resource }, halt.at)
-    const undoes = ({ kind, action, value }: Fact) =>
-      halt.action === 'demote' ? action === 'promote' || value === 'promoted' : action === 'start' || kind === 'running'
-    return { halt, undoing: later.find(one => one.order > halt.order && undoes(one)) }
-  })
-  const isSequel = ({ kind, order, at }: Fact) =>
-    kind === 'operation-done' && order > end.order && at < end.at + 10 * minute
-  return {
-    pending: undone.flatMap(({ halt, undoing }) => (undoing ? [] : halt)),
-    resumed: undone
-      .flatMap(({ undoing }) => undoing ?? [])
-      .filter(isSequel)
-      .sort((a, b) => a.order - b.order),
-  }
+  const belongs = (one: Shortfall) =>
+    (one.resource === first.resource || !failed.has(one.resource)) && (one.end?.at ?? Infinity) >= end.at - second
+  const all = shortfallsFrom(changesIn(state, first.at, end.at), state, belongs)
+  const owed = all.filter(one => belongs(one) && servesClients(one, state))
+  // Within a second, the lines of another host may be in any order.
+  const isSequel = (one: Fact) =>
+    (one.order > end.order || (one.at >= end.at && one.host !== end.host)) &&
+    (one.resource !== end.resource ||
+      one.action !== end.action ||
+      (state.clones.has(end.resource) && one.node !== end.node))
+  return { pending: owed.filter(one => !one.end), resumed: startsIn(owed).filter(isSequel) }
 }
 
 /** Says how far the recovery has come, once the failed resource itself is back with `end`. */
 export function recoveryText(end: Fact, onset: Fact, { pending, resumed }: Interruptions): Claim {
   const back = describe(end) + (resumed.length > 0 ? `, and then ${startedText(resumed)}` : '')
   if (pending.length === 0) return claim(`${overSince(resumed.at(-1) ?? end, onset)} ${back}.`, end, ...resumed)
-  const stops = pending.filter(({ action }) => action === 'stop')
-  const awaited = [
-    stops.length < pending.length && `${onset.resource} promoted`,
-    stops.length > 0 && `${namesIn(stops, 'resource', 4)} running`,
-  ]
   return open(
-    `In part: ${back}. No recognised line shows ${awaited.filter(Boolean).join(', or ')} again.`,
+    `In part: ${back}. No recognised line shows ${lackingIn(pending)} again.`,
     end,
-    ...pending,
+    ...pending.map(one => one.first),
   )
 }

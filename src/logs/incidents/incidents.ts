@@ -82,15 +82,13 @@ function presentFirst(incidents: Incident[], state: State): Incident[] {
   const isGrave = (head: Account) => !isMinor(head) || (head.period.aspect === 'status' && head.onset.resource)
   const lasts = ({ path: [head], severity }: Incident) =>
     severity === 'fault' && !(head.end ?? head.period.repair) && isGrave(head)
-  // The return of a fenced node matters less than a later loss of quorum among the others.
-  const inquorate = incidents.find(one => lasts(one) && one.path[0].period.aspect === 'quorum')?.path[0].period
-  const endOf = ({ end, period }: Account) =>
-    end ??
-    (period.aspect === 'fencing' &&
-    (period.end?.at ?? Infinity) < (inquorate?.first.at ?? 0) - aftermath &&
-    period.node !== inquorate?.node
-      ? period.end
-      : undefined)
+  // The return of a fenced node, or a start that its log may lack, matters less than a later fault of the others.
+  const endOf = ({ end, period }: Account) => {
+    const fenced = period.aspect === 'fencing' ? period.end : undefined
+    const isLater = ({ path: [{ period: other }] }: Incident) =>
+      other.node !== period.node && other.aspect !== 'fencing' && other.first.at > (fenced?.at ?? Infinity) + aftermath
+    return end ?? (incidents.some(one => lasts(one) && isLater(one)) ? fenced : undefined)
+  }
   const index = incidents.findIndex(one => lasts(one) && !endOf(one.path[0]))
   const present = incidents[index]
   if (!present) return incidents

@@ -30,7 +30,7 @@ test.each([
     [
       `${fenced}01:01 n1 decided to restart web on n1: required db start\n01:02 n1 stop of web done\n01:03 n1 start of db done`,
     ],
-    /Over: +In part: db was started on n1\. No recognised line shows web running again/,
+    /Over: +In part: db was started on n1\. The cluster chose n1 for web, and no /,
   ],
   ['a ring with the same members ends a loss of the token', [tokenLost], /no node left.*\n.*\nOver: +Yes/],
   [
@@ -138,7 +138,8 @@ Jan 02 10:00:00 beta nginx(web)[7]: INFO: running`
 
 test('a second corosync that is refused is no restart', async () => {
   const log = journal(`00:00 corosync [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
-    00:00 corosync [MAIN  ] Another Corosync instance is already running.`)
+    00:00 corosync [MAIN  ] Another Corosync instance is already running.
+    00:00 corosync [MAIN  ] Corosync Cluster Engine exiting with status 18 at main.c:1590.`)
   expect((await diagnosed([log])).timeline.map(({ kind }) => kind)).toEqual(['error'])
 })
 
@@ -186,7 +187,7 @@ test.each([
     'the starts after a standby are awaited, and replace the verdict that there is no node',
     `00:00 n2 standby of n3 is now on\n00:00 n2 decided to stop fs on n3: n3 is in standby\n00:00 n2 decided to stop db on n3: n3 is in standby
      00:20 n2 decided to start fs on n2\n00:20 n2 decided to start db on n2\n00:21 n2 start of fs done`,
-    /Over: +In part: fs .*shows db running again.*\nDo: +Nothing/,
+    /Over: +In part: fs .*chose n2 for db, and no .*\nDo: +Nothing/,
   ],
   [
     'the return of a node that could not be fenced lets its resources start',

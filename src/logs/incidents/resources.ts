@@ -124,7 +124,6 @@ export const operationAccount: Narrator = (period, state, general) => {
     advice: [
       agents[0]?.aspect === 'fence-device' && !agents[0].first.explanation && claim(testDevice, agents[0].first),
       ...advice,
-      isAwaited && `See ${commandsFor(main, state).status} for whether the recovery has finished by now.`,
       [
         claim(cleanUp(main, commandsFor(main, state)), relapse),
         ...remediesFor(period, main, bans, state),
@@ -136,6 +135,7 @@ export const operationAccount: Narrator = (period, state, general) => {
         ),
       ],
       main.kind === 'operation-timeout' && claim(`If it was only slow, raise the timeout of its ${main.action}.`, main),
+      isAwaited && `See ${commandsFor(main, state).status} for whether the recovery has finished by now.`,
     ],
     covers: [...bans, ...agents, ...state.periods('record').filter(one => one.first.resource === resource)],
     evidence: [...said.from, ...done.filter(({ order }) => order > first.order)],
@@ -203,9 +203,8 @@ function outcomeOf(period: Period, main: Fact, ended: Claim | undefined, state: 
   const done = state.all('operation-done', { resource }, first.at, last.at + skew)
   const promoted = distinctBy(done, ({ node }) => node).find(one => one.action === 'promote' && one.node !== main.node)
   const other = promoted ?? (main.action !== 'promote' && state.first('running', { resource, program: 'status' }))
-  const isClone = state.all('planned', { resource }).some(({ instance }) => instance)
   const partly = say`In part: ${promoted}. No recognised line shows it running on ${last.node} again.`
-  const again = `${resource} ${{ promote: 'promoted again', migration: 'migrated', stop: 'recovered' }[last.action ?? ''] ?? `running again${isClone ? ` on ${last.node}` : ''}`}`
+  const again = `${resource} ${{ promote: 'promoted again', migration: 'migrated', stop: 'recovered' }[last.action ?? ''] ?? `running again${state.clones.has(resource) ? ` on ${last.node}` : ''}`}`
   const awaited = last.action === 'probe' ? `a cleanup, until which ${resource} may be kept off ${last.node}` : again
   return [
     shown && other && claim(`In part: ${describe(other)}, and an instance is still ${shown.reason}.`, other, shown),

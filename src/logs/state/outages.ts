@@ -54,7 +54,9 @@ function endOfLog(host: string, state: State): number {
 
 /** Whether the log of a node that was last chosen for a resource, or had yet to probe it, ends too early to show the result. */
 function mayBeUnlogged(resource: string, since: Fact, state: State): boolean {
-  const decisions = state.all(['planned', 'operation-begun'], { resource })
+  // The result of a local action would be in the same log.
+  const isLocal = ({ kind, node, host }: Fact) => kind === 'operation-begun' && node === host
+  const decisions = state.all(['planned', 'operation-begun'], { resource }).filter(one => !isLocal(one))
   const last = decisions.filter(({ at }) => at > (decisions.at(-1)?.at ?? 0) - second)
   const kept = last.filter(
     one => !last.some(({ action, order, instance }) => action === 'Stop' && !instance && order > one.order),

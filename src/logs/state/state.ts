@@ -20,12 +20,17 @@ export const aftermath: number = 10 * second
 /** The state of a cluster over time: its facts, and the periods during which an aspect of it was bad. */
 export class State {
   readonly facts: readonly Fact[]
+  /** The resources that have instances or a promoted role. */
+  readonly clones: ReadonlySet<string | undefined>
   readonly #byKind: ReadonlyMap<FactKind, readonly Fact[]>
   readonly #byHost: ReadonlyMap<string | undefined, readonly Fact[]>
   readonly #periods: ReadonlyMap<Aspect, readonly Period[]>
 
   constructor(facts: readonly Fact[]) {
     this.facts = facts
+    this.clones = new Set(
+      facts.flatMap(one => (one.instance || /^(?:pro|de)mote$/i.test(one.action ?? '') ? one.resource : [])),
+    )
     this.#byKind = groupedBy(facts, ({ kind }) => kind)
     this.#byHost = groupedBy(facts, ({ host }) => host)
     this.#periods = groupedBy(periodsIn(facts), ({ aspect }) => aspect)

@@ -48,11 +48,15 @@ export const pacemaker: Wordings = {
     line('running', /LRM operation <resource>_monitor_[1-9]\d* \(.*\) (?:ok|(?<value>master))$/),
     line(
       'operation-begun',
-      /Initiating (?:\w+ operation|action \d+: \w+) <resource>_(?<action>(?:start|promote)(?=_)|monitor(?=_[1-9]))_\d+ (?:locally )?on <node>/,
+      /Initiating (?:(?!notify)\w+ operation|action \d+: (?!notify)\w+) <instance>_(?<action>(?:start|promote)(?=_)|monitor(?=_[1-9]))_\d+ (?:locally )?on <node>/,
     ),
     line(
       'operation-begun',
-      /Asking \S+ to execute <resource>_(?<action>(?:start|promote)(?=_)|monitor(?=_[1-9]))_\d+ on <node>/,
+      /Requesting local execution of (?<action>start|promote) operation for <resource> on <node>/,
+    ),
+    line(
+      'operation-begun',
+      /Asking \S+ to execute <resource>(?<!_notify)_(?<action>(?:start|promote)(?=_)|monitor(?=_[1-9]))_\d+ on <node>/,
     ),
     line(
       'operation-begun',
@@ -178,7 +182,7 @@ export const pacemaker: Wordings = {
     ),
     line(
       'planned',
-      /(?:Actions: |\* )?(?<action>Move|Migrate|Recover) +<resource>\s+\( *(?! *(?:Promoted|Unpromoted|Master|Slave|Started) ->)(?:[A-Z][a-z]+ )?<node> -> (?:[A-Z][a-z]+ )?<to>(?: [A-Z][a-z]+)? *\)(?: +due to (?<reason>.*))?/,
+      /(?:Actions: |\* )?(?<action>Move|Migrate|Recover) +<instance>\s+\( *(?! *(?:Promoted|Unpromoted|Master|Slave|Started) ->)(?:[A-Z][a-z]+ )?<node> -> (?:[A-Z][a-z]+ )?<to>(?: [A-Z][a-z]+)? *\)(?: +due to (?<reason>.*))?/,
     ),
     line(
       'planned',

@@ -1,0 +1,147 @@
+import { type Fact, minute, second, skew } from '../facts/fact.ts'
+import type { State } from './state.ts'
+
+/** A time during which a resource, or one instance of a clone, lacked a start or a promotion. */
+export interface Shortfall {
+  readonly resource: string
+  readonly action: 'start' | 'promote'
+  /** The stop, demotion, decision or failed attempt with which it began. */
+  readonly first: Fact
+  /** The last decision, if that names a node. The scheduler may find none, and in Pacemaker only the DC logs its decisions. */
+  readonly chosen: Fact | undefined
+  /** The start or promotion, or else the result of a monitor or the line of a status that shows it. */
+  readonly end: Fact | undefined
+}
+
+const kinds = [
+  'planned',
+  'running',
+  'operation-begun',
+  'operation-done',
+  'operation-failed',
+  'operation-timeout',
+] as const
+/** These bound the work on a log in which a resource fails in a loop. */
+const most = { shortfalls: 200, facts: 500 }
+
+/** Returns the shortfalls that these facts show, and those that followed their ends at once, as dependent resources do. */
+export function shortfallsFrom(
+  facts: readonly Fact[],
+  state: State,
+  mayFollow?: (one: Shortfall) => boolean,
+): Shortfall[] {
+  const found = new Map(facts.slice(-most.shortfalls).map(fact => [fact, shortfallOf(fact, state)]))
+  for (const one of found.values()) {
+    const end = mayFollow && found.size < most.shortfalls && one?.end?.kind === 'operation-done' ? one.end : undefined
+    for (const fact of end ? changesIn(state, end.at, end.at + second) : []) {
+      const next = found.has(fact) ? undefined : shortfallOf(fact, state)
+      if (next && mayFollow?.(next)) found.set(fact, next)
+    }
+  }
+  return [...found.values()].filter(one => one !== undefined)
+}
+
+/** Returns the decisions and results of a time. */
+export function changesIn(state: State, from: number, until: number): Fact[] {
+  return state.all(kinds, {}, from, until)
+}
+
+export function targetOf({ to, node }: Fact): string {
+  return to ?? node
+}
+
+/** Follows the later decisions until a result makes up for a fact. Returns nothing if the scheduler no longer wants that. */
+function shortfallOf(first: Fact, state: State): Shortfall | undefined {
+  const { resource, node: origin, at } = first
+  const action = actionOf(first)
+  if (!resource || !action || isCopy(first, state)) return undefined
+  // The decision behind a stop says where the resource is to go.
+  const plans = first.action === 'stop' ? state.all('planned', { resource, node: origin }, at - 10 * minute, at) : []
+  const plan = plans.findLast(one => actionOf(one) === action && !precedes(first, one))
+  const planned = plan && shortfallOf(plan, state)
+  if (plan && !(planned?.end && precedes(planned.end, first))) return planned
+  const later = sequelsOf(first, state)
+  // The scheduler withdraws some restarts before they begin.
+  const isInPlace = /^(?:Restart|Recover)$/.test(first.action ?? '') && !first.to
+  const isCarriedOut = (one: Fact) => one.action === 'start' || (one.action === 'stop' && one.kind === 'operation-done')
+  if (isInPlace && hasLog(first, state) && !later.some(one => (one.node === origin && isCarriedOut(one)) || one.to))
+    return undefined
+  const isInstance = action === 'start' && state.clones.has(resource)
+  let [chosen, node]: [Fact | undefined, string] = [undefined, origin]
+  for (const fact of later) {
+    const isOwn = !isInstance || fact.node === node
+    const isNew = precedes(first, fact) || fact === first
+    if (isDecision(fact)) {
+      if (!isOwn || actionOf(fact) !== action || !(isNew || fact.kind === 'planned')) continue
+      if (fact.action === 'Stop' && isInstance) return undefined
+      chosen = /^(?:Stop|Demote)$/.test(fact.action ?? '') ? undefined : fact
+      node = targetOf(fact)
+    } else if (fact.kind === 'operation-done') {
+      const isSuccess = fact.action === action && isOwn && !isCopy(fact, state)
+      if (isSuccess && (isNew || !isUndone(fact, state))) return { resource, action, first, chosen, end: fact }
+    } else if (fact.node === node || !(chosen || isInstance)) {
+      // A monitor or a status may still show the resource where it was. A monitor fails only after it has run.
+      const isAfter =
+        fact.program === 'status' ||
+        (chosen?.action === 'Promote' && !!fact.value) ||
+        fact.at > (chosen ?? first).at + skew
+      const isShown = fact.kind === 'running' && (action === 'start' || fact.value)
+      const mayBeOld = !chosen && fact.node === origin && first.kind === 'planned'
+      if (isAfter && isShown && !mayBeOld) return { resource, action, first, chosen, end: fact }
+      if (isAfter && chosen && fact.action === 'monitor' && fact.kind !== 'running') return undefined
+    }
+  }
+  // A stopped instance may be started on a node that had none.
+  const isFresh = (start: Fact) =>
+    start.kind === 'operation-begun' &&
+    start.action === action &&
+    precedes(first, start) &&
+    start.at <= at + minute &&
+    later.every(one => targetOf(one) !== start.node || !/^(?:stop|Restart|Recover|Move)$/.test(one.action ?? ''))
+  const fresh = isInstance && chosen?.action === 'Restart' ? later.find(isFresh) : undefined
+  return fresh ? shortfallOf(fresh, state) : { resource, action, first, chosen, end: undefined }
+}
+
+/** Returns a fact and those of its resource that may have followed it. Within a second, the decisions come first. */
+function sequelsOf(first: Fact, state: State): Fact[] {
+  const all = state.all(kinds, { resource: first.resource }, first.at - second).slice(0, most.facts)
+  const turn = (one: Fact) => 2 * Math.floor(one.at / second) + Number(!isDecision(one))
+  return all.filter(one => !precedes(one, first)).sort((a, b) => turn(a) - turn(b))
+}
+
+function isDecision({ kind }: Fact): boolean {
+  return kind === 'planned' || kind === 'operation-begun'
+}
+
+/** Whether the node that a decision names has a log of that time. */
+export function hasLog(decision: Fact, state: State): boolean {
+  return state.first('any', { host: targetOf(decision) }, decision.at) !== undefined
+}
+
+/** Returns the action whose lack a fact shows. A success shows that it was lacking until then. */
+function actionOf({ kind, action = '' }: Fact): Shortfall['action'] | undefined {
+  if (/^(?:pro|de)mote$/i.test(action)) return 'promote'
+  return kind === 'planned' || kind === 'operation-done' || action === 'start' ? 'start' : undefined
+}
+
+/** The lines of different hosts within one second may be in any order. */
+function precedes(a: Fact, b: Fact): boolean {
+  return a.host === b.host ? a.order < b.order : a.at <= b.at - second
+}
+
+/** Whether the DC reports a result that the node has logged itself. */
+function isCopy({ kind, action, resource, node, host, at }: Fact, state: State): boolean {
+  const own =
+    kind === 'operation-done' && host !== node
+      ? state.all(kind, { resource, node, host: node }, at - skew, at + skew)
+      : []
+  return own.some(one => one.action === action)
+}
+
+/** Whether a node gave up at once what it had started or promoted. */
+function isUndone({ action, resource, node, host, at, order }: Fact, state: State): boolean {
+  const results = state.all('operation-done', { resource, node, host }, at, at + skew)
+  return results.some(
+    one => one.order > order && (one.action === 'stop' || (one.action === 'demote' && action === 'promote')),
+  )
+}
