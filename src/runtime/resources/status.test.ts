@@ -33,6 +33,7 @@ function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object 
     attributes: mapOf([]),
     reports: mapOf([[1, rec({ rebooting: mapOf([]), since: 0 })]] as const),
     locks: mapOf([]),
+    fenced: setOf([]),
     ...state,
   }
   const found = resourcesStatus(node, [{}, controller as unknown as ControllerState, scheduler] as unknown as NodeState)
@@ -204,6 +205,12 @@ test('a member that this node has fenced is offline before the next ring', () =>
   const online = [alpha, beta].map(one => asOnline(one, emptyHistory))
   const stateWith = (...fenced: number[]) => statusOf(online, {}, { fenced: setOf(fenced) }, scheduler).nodes[1]?.is
   expect([stateWith(), stateWith(2)]).toEqual(['unclean', 'offline'])
+  // A node that rejoins ends the request, but its device may still act.
+  const late = statusOf(online, {}, { fenced: setOf([2]) })
+  expect([late.nodes[1]?.is, late.notes]).toEqual([
+    'offline',
+    expect.arrayContaining([expect.stringMatching(/^beta has been fenced/)]),
+  ])
 })
 
 test('a note names a member that has rejoined during its fencing', () => {

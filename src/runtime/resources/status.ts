@@ -86,7 +86,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   const rotations = [...(machineState(node, state, 'FenceScheduler')?.rotations ?? [])]
   const targets = rotations.flatMap(([, { request }]) => (request.action === 'on' ? [] : [request.name]))
   // Fencing a member breaks the ring, so until the next ring only the node that did it knows the result.
-  const fenced = rotations.flatMap(([id]) => (members.has(id) && controller.fenced.has(id) ? [nameOf(id)] : []))
+  const fenced = [...controller.fenced].filter(id => members.has(id)).map(nameOf)
   const { cib } = replica.cluster
   const nodes = cib.nodes.items
   const options = optionsOf(cib)
