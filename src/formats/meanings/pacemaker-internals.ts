@@ -13,7 +13,7 @@ export const pacemakerInternalMeanings: Meanings = {
     ],
     [
       'possible',
-      /complete CIB registration +\d+ times/,
+      /complete CIB registration +(?:[3-9]|\d\d+) times/,
       'The controller cannot connect to the CIB manager, so Pacemaker has not finished its start. One or two tries are normal. If it lasts, the CIB manager has exited or waits for corosync, and the controller exits after 30 tries.',
       'Read the lines of pacemaker-based or cib. Check the owner of /var/lib/pacemaker/cib, and whether corosync has a stable membership.',
     ],

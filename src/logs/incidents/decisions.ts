@@ -8,6 +8,7 @@ import type { Aspect } from '../state/aspects.ts'
 import type { Claim } from '../state/claims.ts'
 import { deletedIn } from '../state/outages.ts'
 import type { Period } from '../state/periods.ts'
+import { shortfallsFrom } from '../state/shortfalls.ts'
 import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
 import { isOfProxmox } from './commands.ts'
@@ -60,6 +61,7 @@ export const planAccount: Narrator = (period, state) => {
     // When a whole cluster stops, its first decisions move resources to nodes whose request has yet to arrive.
     ...(stopping.length > 1 && stopping.includes(plan.to ?? plan.node) && { severity: 'note' }),
     ...(hasFailed && { severity: 'fault' }),
+    ...(isReplaced(period, state) && { severity: 'note' }),
     reasons: [
       why && `The scheduler's reason: ${why}.`,
       claim(`Its reason for ${disabled?.resource}: ${disabled?.why}.`, disabled),
@@ -100,6 +102,16 @@ function isWithdrawn({ to, resource, at }: Fact, { facts }: Period, state: State
     !!last &&
     last.action === 'Stop' &&
     !state.first(['operation-failed', 'operation-timeout', 'node-shutdown'], {}, at, last.at)
+  )
+}
+
+/** Whether the scheduler decided again before any of the restarts had begun, and none followed. */
+function isReplaced({ facts, last: { at, host, order } }: Period, state: State): boolean {
+  const transitions = state.all('input-saved', { host }, at, at + reaction).filter(one => one.order > order)
+  return (
+    facts.every(({ action }) => action === 'Restart') &&
+    transitions.length > 1 &&
+    shortfallsFrom(facts, state).length === 0
   )
 }
 

@@ -37,7 +37,6 @@ export function incidentsIn(
     accounts.set(period, account)
     return account
   }
-  const rank = (one: Incident) => 2 * severities.indexOf(one.severity) + Number(hasPassed(one))
   const candidates = ranking
     .flatMap(aspect => (aspect === 'status' ? state.periods(aspect) : latestFirst(aspect, state)))
     .map(period => candidateOf(period, explain))
@@ -64,6 +63,12 @@ export function incidentsIn(
     incidents: outageFirst(presentFirst(incidents, state), outages, state),
     unexplained: state.periods(ranking).length - candidates.length,
   }
+}
+
+/** A daemon that has started again without a stop may have crashed, which matters more than a change that was requested. */
+function rank(incident: Incident): number {
+  const isRestart = incident.severity === 'possible' && incident.path[0].period.aspect === 'restart'
+  return isRestart ? 1.5 : 2 * severities.indexOf(incident.severity) + Number(hasPassed(incident))
 }
 
 /** Whether an incident has ended without the loss of a node or a resource. One that may last then matters more. */

@@ -195,6 +195,27 @@ test.each([
     /It joined again at 10:01:30\. Then db was started on n1/,
   ],
   [
+    'a loss of quorum names what ran on the lost node',
+    `00:00 n1 quorate: 2 of 3 votes, quorum 2\n00:01 n2 start of db done\n01:30 n1 n2 (node 2) has left\n01:30 n1 not quorate: 1 of 3 votes, quorum 2`,
+    /Over: .*a recovery of db, which ran on n2/,
+  ],
+  [
+    'a daemon that may have crashed leads an orderly move',
+    `00:00 n1 n2 (node 2) has joined\n00:10 n1 decided to move db from n2 to n1: n2 is in standby\n00:11 n1 start of db done
+     00:30 n1 started for the 2nd time, on 192.0.2.1:5405`,
+    /^What: .*Muster started again on n1/,
+  ],
+  [
+    'a failover names the promotion that it waits for',
+    `${fenced.replace('move db from n2 to n1: n2 is lost', 'promote db:0 on n1')}`,
+    /Over: +The cluster chose n1 for db, and no recognised line shows the promotion there/,
+  ],
+  [
+    'a failure that lasts leads a fencing whose recovery is in another log',
+    `${fenced.replace('to n1', 'to n3')}01:30 n1 web does not run any more`,
+    /^What: .*monitor of web on n1 failed/,
+  ],
+  [
     'a loss of quorum says what follows if the node itself had nothing to stop',
     '00:00 n1 quorate: 2 of 3 votes, quorum 2\n00:01 n1 stop of db done\n01:30 n1 n2 (node 2) has left\n01:30 n1 not quorate: 1 of 3 votes, quorum 2',
     /lost quorum\. Without quorum a node by default runs no resources/,
@@ -229,4 +250,22 @@ test.each([
   ],
 ])('a dependent resource that %s', async (_, rest, expected) => {
   expect(await firstLines([musterJournal(restarted + rest)])).toMatch(expected)
+})
+
+const healthy = '00:00 pacemaker-controld notice: Result of start operation for db on alpha: ok\n'
+const transition = n => `pacemaker-schedulerd notice: Calculated transition ${n}, saving inputs in /pe-input-${n}.bz2`
+
+test.each([
+  "00:20 pacemaker-controld warning: Couldn't complete CIB registration 1 times... pause and retry",
+  '00:20 pacemaker-execd info: db_notify_0[403] error output [ Schema validation of configuration is disabled ]',
+  `00:20 pacemaker-schedulerd notice: Actions: Restart db ( alpha ) due to required pg-clone promoted\n00:20 ${transition(1)}\n00:21 ${transition(2)}`,
+])('a healthy cluster logs this too: %s', async lines => {
+  expect(await firstLines([journal(healthy + lines)])).toMatch(/^What: +Muster recognises nothing wrong/)
+})
+
+test('a notification is no start', async () => {
+  const log = journal('00:00 pacemaker-controld notice: Initiating notify operation pg_pre_notify_start_0 on beta')
+  expect((await diagnosed([log + journal(healthy)])).timeline.map(({ resource }) => resource)).not.toContain(
+    'pg_pre_notify',
+  )
 })

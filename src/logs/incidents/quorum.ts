@@ -5,7 +5,7 @@ import { factOf } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { commandsFor, ofProxmox } from './commands.ts'
-import { takeoverAfter } from './recovery.ts'
+import { strandedOn, takeoverAfter } from './recovery.ts'
 import { claim, lasting, say, timed } from './sentences.ts'
 
 /** Pacemaker respawns these on a node that keeps running. */
@@ -51,7 +51,11 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
     const added = `It came with a reload of corosync.conf, which may have added a node${end ? ': quorum then waits until that has joined' : ' that has not joined'}.`
     return {
       advice,
-      outcome: [...outcome, takeoverAfter(period, state)],
+      outcome: [
+        ...outcome,
+        takeoverAfter(period, state),
+        cause?.aspect === 'membership' && strandedOn(cause.first.node, period, state),
+      ],
       // The other stacks log what they stop, unless it ran on the lost nodes.
       meaning: [
         claim(`So did ${nodeList(others.map(({ host }) => host))}.`, ...others),

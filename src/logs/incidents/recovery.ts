@@ -1,6 +1,7 @@
 import { listed } from '../../report/check-text.ts'
 import { nodeList } from '../facts/describe.ts'
 import { type Fact, isOfFenceDevice, minute, second, skew } from '../facts/fact.ts'
+import { endsAll } from '../facts/placements.ts'
 import { distinctBy, groupedBy } from '../grouped.ts'
 import type { Claim } from '../state/claims.ts'
 import type { Period } from '../state/periods.ts'
@@ -181,6 +182,24 @@ export function takeoverAfter({ node, first: { at }, end }: Period, state: State
   const stops = ofServices(state.all('planned', { node }, at - 10 * second, at + minute / 2))
   const starts = end ? [] : startsIn(shortfallsFrom(stops, state)).filter(one => one.node !== node)
   return claim(`Meanwhile ${startedText(starts)}.`, ...starts)
+}
+
+/** Names the resources whose last logged result is their start on a lost node, while a loss of quorum lasts. */
+export function strandedOn(node: string, period: Period, state: State): Claim {
+  const results = distinctBy(state.all(['operation-done', 'running']).reverse(), ({ resource }) => resource)
+  const [since] = state.all(endsAll, { node }).slice(-1)
+  const stranded = results
+    .filter(
+      one =>
+        one.node === node &&
+        one.action !== 'stop' &&
+        one.order > (since?.order ?? -1) &&
+        !state.clones.has(one.resource) &&
+        !isOfFenceDevice(one),
+    )
+    .reverse()
+  const text = `No recognised line shows a recovery of ${namesIn(stranded, 'resource', mostNamed)}, which ran on ${node}.`
+  return { ...open(text, ...stranded), lasting: period }
 }
 
 /** Leaves out the plans for fence devices, which serve no client, unless there are no others. */

@@ -105,7 +105,7 @@ export const pacemaker: Wordings = {
     // The shell and Perl carry on after these complaints about an agent's code.
     line(
       undefined,
-      /<printed>.*(?:(?:integer expression|(?:unary|binary) operator) expected|Use of uninitialized|tput: |setlocale)/,
+      /<printed>.*(?:(?:integer expression|(?:unary|binary) operator) expected|Use of uninitialized|tput: |setlocale|Schema validation of)/,
     ),
     line('agent-output', /<printed>(?<reason>.+?)(?: \])?$/),
     // The controller repeats the output of a failed operation.
@@ -372,7 +372,7 @@ export const pacemaker: Wordings = {
     ),
     line(
       undefined,
-      /.*(?:is unrunnable|is unclean$|is implicit (?:after|because)|[Cc]ould not notify client|notification of client|is deprecated|was believed offline)/,
+      /.*(?:is unrunnable|is unclean$|is implicit (?:after|because)|[Cc]ould not notify client|notification of client|is deprecated|was believed offline|complete CIB registration +[12] times)/,
     ),
     line(
       undefined,
