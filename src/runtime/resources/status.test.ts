@@ -219,5 +219,11 @@ test('a note names a member that has rejoined during its fencing', () => {
     [2, rec({ rebooting: mapOf([]), since: 13 })],
   ] as const)
   const { notes } = statusOf([asOnline(alpha, emptyHistory), asOnline(beta, emptyHistory)], {}, { reports })
-  expect(notes.join()).toContain('beta has rejoined while it is being fenced')
+  expect(notes.join()).toContain('beta has rejoined while it is being fenced. It counts as in standby')
+  // A node that was only frozen has not restarted, and keeps its resources.
+  const thawed = mapOf([...reports].map(([id, one]) => [id, rec({ ...one, since: 5 })] as const))
+  const status = statusOf([asOnline(alpha, emptyHistory), asOnline(beta, emptyHistory)], {}, { reports: thawed })
+  expect(status.notes.join()).toContain(
+    'beta has rejoined while it is being fenced. The fence device may still reset it',
+  )
 })

@@ -137,6 +137,14 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
         id =>
           `${nameOf(id)} has rejoined while it is being fenced. It counts as in standby until the fence device has answered`,
       ),
+      ...[...members]
+        .filter(id => [...reports].some(([, one]) => one.rebooting.has(id)) && !nodesBeingRebooted(reports).has(id))
+        .map(nameOf)
+        .flatMap(name =>
+          fenced.includes(name)
+            ? []
+            : `${name} has rejoined while it is being fenced. The fence device may still reset it`,
+        ),
       ...fullDiskNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),

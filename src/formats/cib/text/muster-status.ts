@@ -29,6 +29,7 @@ const notes: readonly (readonly [RegExp, string])[] = [
   [/^Nothing is started or stopped: maintenance-mode is on/, '*** Resource management is DISABLED ***'],
   [/^Everything is stopped: stop-all-resources is on/, keepsStopped],
   [/^Fencing of (\S+) failed on every member.*/, 'fencing of $1 failed'],
+  [/^(\S+) has rejoined while it is being fenced\..*/, 'reboot of $1 pending'],
   [/^Unfencing of (\S+) failed, and is being retried.*/, 'unfencing of $1 failed'],
   [/^Failed Resource Actions \(.*/, 'Failed Resource Actions:'],
   [/^\* (\S+): standby$/, '$1 granted [standby]'],
