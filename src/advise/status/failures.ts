@@ -124,6 +124,14 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
     !instances.some(one => /bundle|group/i.test(one.set?.at.text ?? ''))
   )
     return { severity: isListed ? 'error' : 'open', effect: 'it is not listed as active' }
+  const isBanned = view.bans.some(one => one.resource === failure.resource && one.node === node)
+  const starting = instances.filter(one => /Starting|Promoting/.test(one.words)).map(one => one.resource)
+  // By default a failed monitor leads to a restart, so it need not be why the resource is stopped now.
+  if (task === 'monitor' && own.length > 0 && own.every(isStopped) && starting.length > 0 && !isBanned)
+    return {
+      severity: 'open',
+      now: `It is stopped now, but that may be a later event: it may be waiting for ${some(starting)}.`,
+    }
   if (healthy.length === 0)
     return {
       severity: isListed ? 'error' : 'open',
@@ -147,7 +155,6 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
   const hosts = some([...new Set(healthy)])
   // Without --inactive, crm_mon omits the stopped instances of a clone.
   const isMissing = own.some(one => one.set) && nodes.get(node)?.state.startsWith('online')
-  const isBanned = view.bans.some(one => one.resource === failure.resource && one.node === node)
   const now = `${failure.resource} runs only on ${hosts} now.`
   if ((bars(failure) || isBanned) && !isMeant && (isMissing || own.some(one => one.nodes.includes(node))))
     return { severity: 'error', effect: staysStopped, now }

@@ -226,6 +226,10 @@ function ofNodes(view: View, isComplete: boolean): readonly Trouble[] {
         `take the status again; if it stays, see the log of Pacemaker Remote on ${name}`,
       )
     }
+    if (state.startsWith('offline') && view.lines.some(({ text }) => text.startsWith(`${name} has been fenced. `))) {
+      const meaning = `${name} has just been fenced. What ran there is recovered when the new ring has formed.`
+      return trouble('open', at, meaning, 'take the status again in some seconds')
+    }
     if (state.startsWith('offline') && left.length > 0) {
       const meaning = `${name} is offline, but is still shown with ${some(left)}. The cluster does not know what runs there, and does not recover what it does not manage.`
       return trouble('open', at, meaning, `see on ${name} what runs, before it is managed again`)

@@ -105,6 +105,8 @@ export interface Fact extends Details {
   readonly mayBeOver?: true
   /** Another line shows that the resource is a fence device. */
   isDevice?: true
+  /** A status lists the resource in a clone, so it shows only the health of this instance. */
+  readonly isOfClone?: true
   /** The scheduler acts on this record of a failure. */
   readonly isInEffect?: true
   /** The resources of this connection of DRBD are known from their handshakes. */
@@ -134,7 +136,7 @@ export interface Ring {
 }
 
 /** A fact before it is given its line. */
-export type Stated = Partial<Details> & Pick<Fact, 'kind' | 'ring' | 'tail' | 'explanation' | 'topic'>
+export type Stated = Partial<Details> & Pick<Fact, 'kind' | 'ring' | 'tail' | 'explanation' | 'topic' | 'isOfClone'>
 
 /** A message pattern and its kind of fact. The first that matches a line applies; one without a kind marks the line as routine. */
 export type Wording = readonly [kind: FactKind | undefined, pattern: RegExp, fixed?: Partial<Details>]

@@ -101,7 +101,13 @@ function statusFacts(texts: readonly StatusText[], placements: Placements): Fact
       return [
         ...type,
         ...nodes.map(node =>
-          fact(at, { kind: 'running', resource, node, ...(isPromoted(one) && { value: 'promoted' }) }),
+          fact(at, {
+            kind: 'running',
+            resource,
+            node,
+            ...(isPromoted(one) && { value: 'promoted' }),
+            ...(one.set && { isOfClone: true }),
+          }),
         ),
       ]
     // An instance that is disabled, or that a clone has for a node in standby, is not meant to run.

@@ -38,7 +38,11 @@ export const planAccount: Narrator = (period, state) => {
     .filter(one => bearsOn(one, facts) && (one.kind !== 'attribute' || one.at >= at - 3 * second || !previous))
   const trigger = cause ? undefined : (changes.findLast(({ name, value }) => name ?? value) ?? changes.at(-1))
   const saved = state.first('input-saved', {}, at, at + second)
-  const { end, outcome, evidence } = recoveryOf(plan, facts, state)
+  // A stopped instance of a clone is not awaited, but its next start on that node undoes the decision.
+  const results =
+    plan.action === 'Stop' && plan.instance ? state.all('operation-done', { resource, node: plan.node }, at) : []
+  const restart = results.find((one, i) => one.action === 'start' && results[i - 1]?.action === 'stop')
+  const { end, outcome, evidence } = recoveryOf(plan, restart ? [...facts, restart] : facts, state)
   const done = state
     .all('operation-done', { resource }, at, at + 10 * minute)
     .find(one => one.at > at || one.action !== 'start')

@@ -84,7 +84,7 @@ test('the failed start of an instance is not over because another instance runs'
     `${header}\n Master/Slave Set: ms [db]\n     Masters: [ beta ]\nFailed Resource Actions:
 * db_start_0 on alpha 'unknown error' (1): call=20, status=complete, exitreason=''`,
   )
-  expect(answer?.over[0]?.text).toMatch(/^In part/)
+  expect(answer?.over[0]?.text).toMatch(/^No: .*an instance is still stopped/)
 })
 
 test("DRBD's constraint ranks above the missing promotion that it causes", async () => {

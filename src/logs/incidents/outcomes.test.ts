@@ -216,6 +216,11 @@ test.each([
     /^What: .*monitor of web on n1 failed/,
   ],
   [
+    'the next start of a stopped instance ends the decision',
+    '00:00 n1 decided to stop pg:1 on n1: n1 is in standby\n00:01 n1 stop of pg done\n00:30 n1 start of pg done',
+    /Over: +Yes, as of 10:00:30: pg was started on n1/,
+  ],
+  [
     'a loss of quorum says what follows if the node itself had nothing to stop',
     '00:00 n1 quorate: 2 of 3 votes, quorum 2\n00:01 n1 stop of db done\n01:30 n1 n2 (node 2) has left\n01:30 n1 not quorate: 1 of 3 votes, quorum 2',
     /lost quorum\. Without quorum a node by default runs no resources/,
@@ -268,4 +273,40 @@ test('a notification is no start', async () => {
   expect((await diagnosed([log + journal(healthy)])).timeline.map(({ resource }) => resource)).not.toContain(
     'pg_pre_notify',
   )
+})
+
+const stoppedByMonitor = name =>
+  `${failed.split('\n')[0]}\n* ${name}: monitor found it stopped on n2 at 2026-01-02T10:00:01.000Z (interval 2s, fail count 1)`
+
+test('the other instances of a clone do not end the failure of one', async () => {
+  const status = statusOf(
+    '* Online: [ n1 n2 ]',
+    '* Clone Set: db-clone:\n  * db (ocf:heartbeat:pgsql): Started n1 (start on n2)',
+  )
+  expect(await firstLines([musterJournal('00:00 n2 db does not run any more')], status)).toMatch(/Over: +No /)
+})
+
+test.each([
+  [
+    `* db (ocf:heartbeat:pgsql): Stopped (start on n1)\n* web (ocf:heartbeat:nginx): Stopped\n${stoppedByMonitor('web')}`,
+    /^What: +Possibly wrong.*may be waiting for db/s,
+  ],
+  [
+    '* db (ocf:heartbeat:pgsql): Started n3 (OFFLINE)\nn3 has been fenced. Its resources are recovered when the new ring has formed',
+    /n3 has just been fenced/,
+  ],
+  [
+    '* db (ocf:heartbeat:pgsql): Started n2\nn2 has rejoined while it is being fenced. The fence device may still reset it',
+    /of n2 is pending/,
+  ],
+])('a status during a recovery: %s', async (rest, expected) => {
+  expect(await firstLines([], statusOf('* Online: [ n1 n2 ]\n* OFFLINE: [ n3 ]', rest))).toMatch(expected)
+})
+
+test('a failover of hundreds of resources waits for each of them', async () => {
+  const all = Array.from({ length: 300 }, (_, i) => `r${i}`)
+  const moves = all.map(name => `01:00 n1 decided to move ${name} from n2 to n1: n2 is lost`)
+  const starts = all.slice(1).map(name => `01:02 n1 start of ${name} done`)
+  const log = [...moves, `${fenced}01:02 n1 start of db done`, ...starts].join('\n')
+  expect(await firstLines([musterJournal(log)])).toMatch(/Over: +In part: 300 resources .*chose n1 for r0,/)
 })

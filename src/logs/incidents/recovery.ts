@@ -81,7 +81,7 @@ function shortfallsAfter(since: Fact, plans: readonly Fact[], state: State, back
   if (since.kind === 'planned' && plans.length > 0) {
     const entailed = state
       .all('planned', {}, since.at, since.at)
-      .filter(({ action }) => action === 'Restart' || action === 'Promote')
+      .filter(({ action, at }) => action !== 'Demote' && Math.abs(at - since.at) < second / 4)
     const others = shortfallsFrom(
       [...plans, ...entailed],
       state,

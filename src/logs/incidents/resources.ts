@@ -207,7 +207,13 @@ function outcomeOf(period: Period, main: Fact, ended: Claim | undefined, state: 
   const again = `${resource} ${{ promote: 'promoted again', migration: 'migrated', stop: 'recovered' }[last.action ?? ''] ?? `running again${state.clones.has(resource) ? ` on ${last.node}` : ''}`}`
   const awaited = last.action === 'probe' ? `a cleanup, until which ${resource} may be kept off ${last.node}` : again
   return [
-    shown && other && claim(`In part: ${describe(other)}, and an instance is still ${shown.reason}.`, other, shown),
+    shown &&
+      other &&
+      claim(
+        `${promoted ? 'In part' : 'No'}: ${describe(other)}, and an instance is still ${shown.reason}.`,
+        other,
+        shown,
+      ),
     say`No: ${shown}.`,
     say`In part: ${period.end}. No recognised line shows the instance on ${lostInstance(period, state)?.node} running again.`,
     ended,

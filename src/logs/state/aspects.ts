@@ -44,7 +44,7 @@ function isUnfit({ name = '', value = '' }: Fact): boolean {
 }
 
 /** A start does not cure a failed promotion, and a monitor shows only the health of the instance on its own node. */
-function recovers({ kind, action, node, program }: Fact, seen: readonly Fact[]): boolean {
+function recovers({ kind, action, node, program, isOfClone }: Fact, seen: readonly Fact[]): boolean {
   const last = seen.at(-1)
   if (last?.action === 'promote') return action === 'promote'
   // A resource that runs elsewhere may still be barred from the node of its probe.
@@ -52,7 +52,9 @@ function recovers({ kind, action, node, program }: Fact, seen: readonly Fact[]):
   // One log may have only the id of the node that another names.
   const isSame = (one: Fact) => one === last || (node.startsWith('node ') && one.at >= (last?.at ?? 0) - skew)
   const isThere = seen.some(one => one.node === node && isSame(one))
-  return kind === 'running' ? program === 'status' || isThere : action === 'start' || action === 'promote'
+  return kind === 'running'
+    ? (program === 'status' && !isOfClone) || isThere
+    : action === 'start' || action === 'promote'
 }
 
 /** Pacemaker plans all its actions at once, and repeats those of an aborted transition. Proxmox VE decides in rounds. */

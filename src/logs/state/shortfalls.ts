@@ -21,8 +21,12 @@ const kinds = [
   'operation-failed',
   'operation-timeout',
 ] as const
-/** These bound the work on a log in which a resource fails in a loop. */
-const most = { shortfalls: 200, facts: 500 }
+/** Neighbouring incidents ask about the same facts. */
+const known = new WeakMap<Fact, Shortfall | undefined>()
+/** Most shortfalls end within this time, which spares reading the rest of a long history. */
+const usualSpan = 2 * minute
+/** The most seconds with a result that a recovery is followed through, since a resource may fail in a loop. */
+const longestChain = 300
 
 /** Returns the shortfalls that these facts show, and those that followed their ends at once, as dependent resources do. */
 export function shortfallsFrom(
@@ -30,15 +34,16 @@ export function shortfallsFrom(
   state: State,
   mayFollow?: (one: Shortfall) => boolean,
 ): Shortfall[] {
-  const found = new Map(facts.slice(-most.shortfalls).map(fact => [fact, shortfallOf(fact, state)]))
-  for (const one of found.values()) {
-    const end = mayFollow && found.size < most.shortfalls && one?.end?.kind === 'operation-done' ? one.end : undefined
-    for (const fact of end ? changesIn(state, end.at, end.at + second) : []) {
-      const next = found.has(fact) ? undefined : shortfallOf(fact, state)
-      if (next && mayFollow?.(next)) found.set(fact, next)
-    }
+  const found = new Set(facts.flatMap(fact => shortfallOf(fact, state) ?? []))
+  const searched = new Set<number>()
+  for (const { end } of mayFollow ? found : []) {
+    const moment = Math.floor((end?.at ?? 0) / second)
+    if (end?.kind !== 'operation-done' || searched.has(moment) || searched.size >= longestChain) continue
+    searched.add(moment)
+    for (const next of changesIn(state, end.at, end.at + second).flatMap(fact => shortfallOf(fact, state) ?? []))
+      if (mayFollow?.(next)) found.add(next)
   }
-  return [...found.values()].filter(one => one !== undefined)
+  return [...found]
 }
 
 /** Returns the decisions and results of a time. */
@@ -50,8 +55,16 @@ export function targetOf({ to, node }: Fact): string {
   return to ?? node
 }
 
-/** Follows the later decisions until a result makes up for a fact. Returns nothing if the scheduler no longer wants that. */
 function shortfallOf(first: Fact, state: State): Shortfall | undefined {
+  if (!known.has(first)) {
+    const early = followed(first, state, first.at + usualSpan)
+    known.set(first, early?.end ? early : followed(first, state, Infinity))
+  }
+  return known.get(first)
+}
+
+/** Follows the later decisions until a result makes up for a fact. Returns nothing if the scheduler no longer wants that. */
+function followed(first: Fact, state: State, until: number): Shortfall | undefined {
   const { resource, node: origin, at } = first
   const action = actionOf(first)
   if (!resource || !action || isCopy(first, state)) return undefined
@@ -60,7 +73,7 @@ function shortfallOf(first: Fact, state: State): Shortfall | undefined {
   const plan = plans.findLast(one => actionOf(one) === action && !precedes(first, one))
   const planned = plan && shortfallOf(plan, state)
   if (plan && !(planned?.end && precedes(planned.end, first))) return planned
-  const later = sequelsOf(first, state)
+  const later = sequelsOf(first, state, until)
   // The scheduler withdraws some restarts before they begin.
   const isInPlace = /^(?:Restart|Recover)$/.test(first.action ?? '') && !first.to
   const isCarriedOut = (one: Fact) => one.action === 'start' || (one.action === 'stop' && one.kind === 'operation-done')
@@ -103,8 +116,8 @@ function shortfallOf(first: Fact, state: State): Shortfall | undefined {
 }
 
 /** Returns a fact and those of its resource that may have followed it. Within a second, the decisions come first. */
-function sequelsOf(first: Fact, state: State): Fact[] {
-  const all = state.all(kinds, { resource: first.resource }, first.at - second).slice(0, most.facts)
+function sequelsOf(first: Fact, state: State, until: number): Fact[] {
+  const all = state.all(kinds, { resource: first.resource }, first.at - second, until)
   const turn = (one: Fact) => 2 * Math.floor(one.at / second) + Number(!isDecision(one))
   return all.filter(one => !precedes(one, first)).sort((a, b) => turn(a) - turn(b))
 }
@@ -115,7 +128,7 @@ function isDecision({ kind }: Fact): boolean {
 
 /** Whether the node that a decision names has a log of that time. */
 export function hasLog(decision: Fact, state: State): boolean {
-  return state.first('any', { host: targetOf(decision) }, decision.at) !== undefined
+  return state.reaches(targetOf(decision), decision.at)
 }
 
 /** Returns the action whose lack a fact shows. A success shows that it was lacking until then. */

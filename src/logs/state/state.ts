@@ -24,6 +24,7 @@ export class State {
   readonly clones: ReadonlySet<string | undefined>
   readonly #byKind: ReadonlyMap<FactKind, readonly Fact[]>
   readonly #byHost: ReadonlyMap<string | undefined, readonly Fact[]>
+  readonly #byResource: ReadonlyMap<string, readonly Fact[]>
   readonly #periods: ReadonlyMap<Aspect, readonly Period[]>
 
   constructor(facts: readonly Fact[]) {
@@ -33,13 +34,15 @@ export class State {
     )
     this.#byKind = groupedBy(facts, ({ kind }) => kind)
     this.#byHost = groupedBy(facts, ({ host }) => host)
+    this.#byResource = groupedBy(facts, ({ kind, resource }) => `${kind} ${resource}`)
     this.#periods = groupedBy(periodsIn(facts), ({ aspect }) => aspect)
   }
 
   /** Returns the matching facts, in order. */
   all(...[kinds, { node, host, resource, program } = {}, from = -Infinity, until = Infinity]: Search): Fact[] {
     const indexAt = (all: readonly Fact[], time: number) => partitionPoint(all, ({ at }) => at < time)
-    return (kinds === 'any' ? [this.#byHost.get(host)] : [kinds].flat().map(kind => this.#byKind.get(kind)))
+    const ofKind = (kind: FactKind) => (resource ? this.#byResource.get(`${kind} ${resource}`) : this.#byKind.get(kind))
+    return (kinds === 'any' ? [this.#byHost.get(host)] : [kinds].flat().map(ofKind))
       .flatMap((all = []) => all.slice(indexAt(all, startOf(from)), indexAt(all, startOf(until) + second)))
       .filter(one => (node ?? one.node) === one.node && (host ?? one.host) === one.host)
       .filter(one => (resource ?? one.resource) === one.resource && (program ?? one.program) === one.program)
@@ -48,6 +51,11 @@ export class State {
 
   first(...search: Search): Fact | undefined {
     return this.all(...search)[0]
+  }
+
+  /** Whether the log of a host reaches the second of a time. */
+  reaches(host: string, time: number): boolean {
+    return (this.#byHost.get(host)?.at(-1)?.at ?? -Infinity) >= startOf(time)
   }
 
   /** Returns the periods of each of these aspects in turn, of one node or of all. */

@@ -1,4 +1,5 @@
 import type { Wordings } from '../fact.ts'
+import { cibChanges } from './pacemaker-cib.ts'
 import { fencingLines } from './pacemaker-fencing.ts'
 import { line } from './pacemaker-line.ts'
 
@@ -193,41 +194,7 @@ export const pacemaker: Wordings = {
       'attribute',
       /Setting (?<name>standby|[\w-]*ping[\w-]*|ethmonitor-[\w.-]+|maintenance|#health[\w-]*|master-[\w.-]+)\[<node>\](?: in \S+)?: \S+ -> (?<value>\S+)/,
     ),
-    // The CIB's own record of a change, which has the node's id.
-    line(
-      'attribute',
-      /\+\+ .*<nvpair id="(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-\w+" name="(?<name>standby|maintenance)" value="(?<value>\w+)"/,
-    ),
-    line(
-      'attribute',
-      /\+ .*nvpair\[@id='(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-(?<name>standby|maintenance)'\]: +@value=(?<value>\w+)/,
-    ),
-    line(
-      'attribute',
-      /-- \S+nvpair\[@id='(?<node>(?:nodes|num)-\d+)(?:-instance_attributes)?-(?<name>standby|maintenance)'\]$/,
-      {
-        value: 'removed',
-      },
-    ),
-    line('attribute', /\+\+ .*<nvpair id="cib-bootstrap-\S+ name="(?<name>maintenance-mode)" value="(?<value>\w+)"/, {
-      node: 'the cluster',
-    }),
-    line('attribute', /\+ .*nvpair\[@id='cib-bootstrap-options-(?<name>maintenance-mode)'\]: +@value=(?<value>\w+)/, {
-      node: 'the cluster',
-    }),
-    line('attribute', /-- \S+nvpair\[@id='cib-bootstrap-options-(?<name>maintenance-mode)'\]$/, {
-      node: 'the cluster',
-      value: 'removed',
-    }),
-    line(
-      'attribute',
-      /\+\+ .*<nvpair id="<resource>-meta_attributes-(?<name>target-role)" name="\S+ value="(?<value>\w+)"/,
-    ),
-    line('attribute', /\+ .*\[@id='<resource>-meta_attributes-(?<name>target-role)'\]: .*@value=(?<value>\w+)/),
-    line('attribute', /-- \S+\[@id='<resource>-meta_attributes(?:-target-role)?'\]$/, {
-      name: 'target-role',
-      value: 'removed',
-    }),
+    ...cibChanges,
     line(
       'attribute',
       /Transition (?:\d+ )?aborted by (?<node>nodes-\d+)-\w+ doing \w+ (?<name>standby|maintenance)=(?<value>\w+)/,
@@ -243,6 +210,15 @@ export const pacemaker: Wordings = {
     ),
     line('attribute', /Transition (?:\d+ )?aborted by \S+ doing \w+ (?<name>standby)=(?<value>\w+)/, {
       node: 'a node',
+    }),
+    line(
+      'attribute',
+      /Transition (?:\d+ )?aborted by deletion of nvpair\[@id='(?<node>nodes-\d+)-(?<name>standby|maintenance)'/,
+      { value: 'removed' },
+    ),
+    line('attribute', /Transition (?:\d+ )?aborted by deletion of nvpair\[@id='(?!num-)[\w.-]+-(?<name>standby)'/, {
+      node: 'a node',
+      value: 'removed',
     }),
     line('attribute', /Transition aborted by \S+, (?<name>standby|pingd)=(?<value>\w+)/, { node: 'a node' }),
     line('attribute', /Sending flush op to all hosts for: (?<name>pingd|master-[\w.-]+)(?::\d+)? \((?<value>-?\w+)\)/),

@@ -8,6 +8,10 @@ import { corosyncFactIn, factIn } from '../match.ts'
 
 /** Lines composed after the programs' format strings, each with its kind of fact and a part of its sentence, or with `none`. */
 const table = `
+pacemaker-based info: ++ /cib/configuration/resources/clone[@id='c']/meta_attributes[@id='m']:  <nvpair id="m-target-role" name="target-role" value="Stopped"/> ⇒ attribute: target-role of c was set to Stopped
+pacemaker-based info: +  /cib/configuration/resources/group[@id='g']/primitive[@id='p']/meta_attributes[@id='m']/nvpair[@id='m-target-role']:  @value=Started ⇒ attribute: target-role of p was set to Started
+pacemaker-based info: -- /cib/configuration/resources/clone[@id='c']/meta_attributes[@id='m']/nvpair[@id='m-target-role'] ⇒ attribute: target-role of c
+pacemaker-controld notice: Transition 3 aborted by deletion of nvpair[@id='n2-standby']: Configuration change ⇒ attribute: standby of a node
 corosync [MAIN  ] Corosync Cluster Engine exiting with status 0 at main.c:188. ⇒ stopped
 corosync [MAIN  ] Corosync Cluster Engine exiting with status -1 at cfg.c:90. ⇒ daemon-died: with status -1
 corosync [CFG   ] Crypto configuration is not valid: no hash ⇒ reload-failed: "no hash"
