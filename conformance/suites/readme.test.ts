@@ -43,8 +43,8 @@ function examplesOf(page: string): Example[] {
 
 /** Commands that take more than a few seconds. `.ci/run` runs them. */
 const slow = /--matrix|--fix|qdevice|mutate|Clusters|TwoPhase8|--resume|TicketRegistry|gen --check|fmt --check/
-/** This one takes a minute, and runs nightly. */
-const slowest = /--matrix --nodes 2 --report/
+/** These take about a minute each, and run nightly. */
+const slowest = /--matrix --nodes 2|mutate Manager/
 
 /** Splits a line into words with the shell. */
 function wordsOf(command: string): string[] {
