@@ -82,7 +82,9 @@ export function falsehoods(truth: Truth, { answers }: Diagnosis, log: string): s
 }
 
 function hasFailed({ fault, resource, node, failed }: Truth, host = '', name = '', action = ''): boolean {
-  if (failed.some(call => call.startsWith(`${host} ${name} ${action} `))) return true
+  // A fail count alone does not tell which operation has failed.
+  const prefix = action === 'operation' ? `${host} ${name} ` : `${host} ${name} ${action} `
+  if (failed.some(call => call.startsWith(prefix))) return true
   // The lab lists no monitor that found a resource stopped.
   const isTarget = plain(name) === resource && action === 'monitor' && !losses.includes(fault)
   return isTarget && host === node
