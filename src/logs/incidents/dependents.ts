@@ -10,7 +10,7 @@ import { claim, open, overSince } from './sentences.ts'
 /** What the recovery of a resource has interrupted: the resources that depend on it, and a promoted role. */
 export interface Interruptions {
   readonly pending: readonly Shortfall[]
-  /** The starts and promotions that have undone the others after the resource itself was back. */
+  /** The starts and promotions that came after the resource itself was back. */
   readonly resumed: readonly Fact[]
 }
 

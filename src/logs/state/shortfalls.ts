@@ -63,56 +63,69 @@ function shortfallOf(first: Fact, state: State): Shortfall | undefined {
   return known.get(first)
 }
 
-/** Follows the later decisions until a result makes up for a fact. Returns nothing if the scheduler no longer wants that. */
+/** Finds the shortfall that a fact shows. Returns nothing if the scheduler no longer wants the start or promotion. */
 function followed(first: Fact, state: State, until: number): Shortfall | undefined {
-  const { resource, node: origin, at } = first
+  const { resource, node, at } = first
   const action = actionOf(first)
   if (!resource || !action || isCopy(first, state)) return undefined
   // The decision behind a stop says where the resource is to go.
-  const plans = first.action === 'stop' ? state.all('planned', { resource, node: origin }, at - 10 * minute, at) : []
+  const plans = first.action === 'stop' ? state.all('planned', { resource, node }, at - 10 * minute, at) : []
   const plan = plans.findLast(one => actionOf(one) === action && !precedes(first, one))
   const planned = plan && shortfallOf(plan, state)
   if (plan && !(planned?.end && precedes(planned.end, first))) return planned
   const later = sequelsOf(first, state, until)
-  // The scheduler withdraws some restarts before they begin.
-  const isInPlace = /^(?:Restart|Recover)$/.test(first.action ?? '') && !first.to
-  const isCarriedOut = (one: Fact) => one.action === 'start' || (one.action === 'stop' && one.kind === 'operation-done')
-  if (isInPlace && hasLog(first, state) && !later.some(one => (one.node === origin && isCarriedOut(one)) || one.to))
-    return undefined
+  if (isWithdrawn(first, later, state)) return undefined
+  const found = resolved({ resource, action, first, chosen: undefined, end: undefined }, later, state)
+  const isRestarting = found?.chosen?.action === 'Restart' && !found.end && state.clones.has(resource)
+  const elsewhere = isRestarting ? startElsewhere(first, later) : undefined
+  return elsewhere ? shortfallOf(elsewhere, state) : found
+}
+
+/** Follows the later decisions until a result ends a shortfall. Any node can make up for a resource or a role, but not for an instance. */
+function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): Shortfall | undefined {
+  const { resource, action, first } = shortfall
   const isInstance = action === 'start' && state.clones.has(resource)
-  let [chosen, node]: [Fact | undefined, string] = [undefined, origin]
+  let [chosen, node]: [Fact | undefined, string] = [undefined, first.node]
   for (const fact of later) {
-    const isOwn = !isInstance || fact.node === node
+    if (isInstance && fact.node !== node) continue
     const isNew = precedes(first, fact) || fact === first
     if (isDecision(fact)) {
-      if (!isOwn || actionOf(fact) !== action || !(isNew || fact.kind === 'planned')) continue
+      if (actionOf(fact) !== action || !(isNew || fact.kind === 'planned')) continue
       if (fact.action === 'Stop' && isInstance) return undefined
       chosen = /^(?:Stop|Demote)$/.test(fact.action ?? '') ? undefined : fact
       node = targetOf(fact)
     } else if (fact.kind === 'operation-done') {
-      const isSuccess = fact.action === action && isOwn && !isCopy(fact, state)
-      if (isSuccess && (isNew || !isUndone(fact, state))) return { resource, action, first, chosen, end: fact }
-    } else if (fact.node === node || !(chosen || isInstance)) {
-      // A monitor or a status may still show the resource where it was. A monitor fails only after it has run.
-      const isAfter =
-        fact.program === 'status' ||
-        (chosen?.action === 'Promote' && !!fact.value) ||
-        fact.at > (chosen ?? first).at + skew
-      const isShown = fact.kind === 'running' && (action === 'start' || fact.value)
-      const mayBeOld = !chosen && fact.node === origin && first.kind === 'planned'
-      if (isAfter && isShown && !mayBeOld) return { resource, action, first, chosen, end: fact }
-      if (isAfter && chosen && fact.action === 'monitor' && fact.kind !== 'running') return undefined
+      const isSuccess = fact.action === action && !isCopy(fact, state)
+      if (isSuccess && (isNew || !isUndone(fact, state))) return { ...shortfall, chosen, end: fact }
+    } else if (isFresh(fact, first, chosen)) {
+      if (fact.kind === 'running' && (action === 'start' || fact.value)) return { ...shortfall, chosen, end: fact }
+      // A monitor fails only after the resource has run.
+      if (chosen && fact.action === 'monitor' && fact.kind !== 'running') return undefined
     }
   }
-  // A stopped instance may be started on a node that had none.
-  const isFresh = (start: Fact) =>
-    start.kind === 'operation-begun' &&
-    start.action === action &&
-    precedes(first, start) &&
-    start.at <= at + minute &&
-    later.every(one => targetOf(one) !== start.node || !/^(?:stop|Restart|Recover|Move)$/.test(one.action ?? ''))
-  const fresh = isInstance && chosen?.action === 'Restart' ? later.find(isFresh) : undefined
-  return fresh ? shortfallOf(fresh, state) : { resource, action, first, chosen, end: undefined }
+  return { ...shortfall, chosen }
+}
+
+/** Whether a monitor or a status tells of the time after a decision. It may still show the resource where it was. */
+function isFresh({ program, node, value, at }: Fact, first: Fact, chosen: Fact | undefined): boolean {
+  if (chosen ? node !== targetOf(chosen) : node === first.node && first.kind === 'planned') return false
+  return program === 'status' || (chosen?.action === 'Promote' && !!value) || at > (chosen ?? first).at + skew
+}
+
+/** Whether the log of a node shows nothing of a restart that was decided. The scheduler withdraws some before they begin. */
+function isWithdrawn(plan: Fact, later: readonly Fact[], state: State): boolean {
+  if (!/^(?:Restart|Recover)$/.test(plan.action ?? '') || plan.to || !hasLog(plan, state)) return false
+  const isStep = ({ kind, action }: Fact) => action === 'start' || (action === 'stop' && kind === 'operation-done')
+  return !later.some(one => one.to || (one.node === plan.node && isStep(one)))
+}
+
+/** Finds the start of an instance on a node that had none, which is how the scheduler moves one that it has stopped already. */
+function startElsewhere(first: Fact, later: readonly Fact[]): Fact | undefined {
+  const busy = new Set(later.filter(({ action = '' }) => /^(?:stop|Restart|Recover|Move)$/.test(action)).map(targetOf))
+  const starts = later.filter(
+    ({ kind, action, node }) => kind === 'operation-begun' && action === 'start' && !busy.has(node),
+  )
+  return starts.find(one => precedes(first, one) && one.at <= first.at + minute)
 }
 
 /** Returns a fact and those of its resource that may have followed it. Within a second, the decisions come first. */

@@ -32,6 +32,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     vacant: mapOf([]),
     reports: mapOf([]),
     locks: mapOf([]),
+    fenced: setOf([]),
     attributes: mapOf([]),
     quorate: false,
   }
