@@ -207,6 +207,7 @@ function ofNodes(view: View, isComplete: boolean): readonly Trouble[] {
   const byNode = edgesOf(
     view.instances.flatMap(one => (isStopped(one) ? [] : one.nodes.map(node => [node, one] as const))),
   )
+  const justFenced = new Set(view.lines.map(({ text }) => /^(\S+) has been fenced\. /.exec(text)?.[1]))
   const listed = [...view.nodes].flatMap(([name, { at, state, isRemote }]) => {
     if (state.includes('unclean')) return []
     if (state.includes('health is red')) {
@@ -226,7 +227,7 @@ function ofNodes(view: View, isComplete: boolean): readonly Trouble[] {
         `take the status again; if it stays, see the log of Pacemaker Remote on ${name}`,
       )
     }
-    if (state.startsWith('offline') && view.lines.some(({ text }) => text.startsWith(`${name} has been fenced. `))) {
+    if (state.startsWith('offline') && justFenced.has(name)) {
       const meaning = `${name} has just been fenced. What ran there is recovered when the new ring has formed.`
       return trouble('open', at, meaning, 'take the status again in some seconds')
     }

@@ -221,6 +221,11 @@ test.each([
     /Over: +Yes, as of 10:00:30: pg was started on n1/,
   ],
   [
+    'a start that only a probe shows is dated by that probe',
+    `${fenced}01:00 n1 decided to move web from n2 to n1: n2 is lost\n01:02 n1 start of db done\n01:14 n1 web runs here`,
+    /Over: +Yes, as of 10:01:14: db was started on n1\. Then .*web/,
+  ],
+  [
     'a loss of quorum says what follows if the node itself had nothing to stop',
     '00:00 n1 quorate: 2 of 3 votes, quorum 2\n00:01 n1 stop of db done\n01:30 n1 n2 (node 2) has left\n01:30 n1 not quorate: 1 of 3 votes, quorum 2',
     /lost quorum\. Without quorum a node by default runs no resources/,

@@ -49,8 +49,10 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const unmanaged = state
     .current('switched-off', from, Infinity, absent)
     .find(one => one.first.name === 'maintenance' && !one.end)
-  const end =
-    pending.length + shown.length + down.length > 0 || stopped || mayRunTwice ? undefined : (starts.at(-1) ?? back)
+  // If a start is not logged, only the probe or monitor that found the resource running dates it.
+  const seen = starts.length > 0 ? owed.flatMap(({ end }) => (end?.kind === 'running' ? end : [])) : []
+  const latest = [...starts, ...seen].sort((a, b) => a.order - b.order).at(-1)
+  const end = pending.length + shown.length + down.length > 0 || stopped || mayRunTwice ? undefined : (latest ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
   const targets = listed([...new Set(pending.map(targetOf))])
   const awaited = [...new Set(pending.map(({ action = '' }) => (/^promote$/i.test(action) ? 'promotion' : 'start')))]
@@ -58,6 +60,7 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const away = `No recognised line shows ${absent} joining after that.`
   const outcome: Recovery['outcome'] = [
     claim(`${end ? overSince(end, since) : 'In part:'} ${startedText(starts)}.`, ...starts),
+    end?.kind === 'running' && say`Then ${end}.`,
     { ...say`${shown[0]}.`, from: shown },
     say`${starts.length > 0 ? 'But' : 'No:'} ${stopped}.`,
     open(`No recognised line shows ${lackingIn(unexplained.filter(one => down.includes(one.first)))} again.`, ...down),
