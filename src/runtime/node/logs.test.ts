@@ -44,10 +44,10 @@ function plannedAfter(onAlpha: Results, onBeta: Results, configured = cluster.ci
 
 const started = [job('web', 'start'), 0] as const
 const failed = [job('web', 'monitor', { interval: 1_000 }), 1] as const
-/** Every transition here starts the fence device, so only one test looks at that line. */
+/** Every transition here starts the fence device, so only one test looks at its lines. */
 const deviceStart = 'decided to start power on alpha'
 const isRead = (text: string): boolean =>
-  text !== deviceStart && factIn({ program: 'muster', said: text }) !== undefined
+  !text.startsWith('power is') && text !== deviceStart && factIn({ program: 'muster', said: text }) !== undefined
 
 test('the decision to start a resource is logged and read', () => {
   expect(linesOf(decisionLog, planned(started))).toContain(deviceStart)
@@ -56,6 +56,25 @@ test('the decision to start a resource is logged and read', () => {
     resource: 'power',
     node: 'alpha',
   })
+})
+
+test('a fence device is named as such once, since its name need not show that', () => {
+  const named = linesOf(decisionLog, planned(started), planned(started, failed)).filter(one =>
+    one.startsWith('power is'),
+  )
+  expect(named.map(said => factIn({ program: 'muster', said }))).toMatchObject([{ resource: 'power', name: 'stonith' }])
+})
+
+test('a failure that recurs is logged again with its recovery, though no other transition came in between', () => {
+  const tolerant = clusterIn(cib(device + trial('web'))).cib
+  const [once, twice] = [[failed], [failed, started, failed]].map(rest =>
+    plannedAfter([], [started, ...rest], tolerant),
+  )
+  const failure = [
+    'on beta, monitor of web failed with 1 (error): no reply',
+    'decided to recover web on beta: it has failed',
+  ]
+  expect(linesOf(decisionLog, once, once, twice, twice).filter(isRead).slice(1)).toEqual([...failure, ...failure])
 })
 
 test('a transition is logged once, with the failure on another node and the reason for the move', () => {

@@ -1,4 +1,5 @@
 import type { Planned } from '../../../gen/cluster/messages.ts'
+import type { Work_ } from '../../../gen/policy/state.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Log } from '../daemon/daemon.ts'
 import type { Listener } from '../groups/listeners.ts'
@@ -8,6 +9,7 @@ import { decisionLines } from '../resources/decision-lines.ts'
 /** Logs the actions of each transition and their reasons. Every node computes the transitions, so every log has them. */
 export function decisionLog(log: Log): Listener {
   let before: ReadonlySet<string> = new Set()
+  let counted: FailCounts = new Map()
   let conditions: Conditions | undefined
   function planned(signal: Planned): void {
     try {
@@ -19,9 +21,15 @@ export function decisionLog(log: Log): Listener {
         conditions = now
       }
       const lines = decisionLines(signal)
+      const counts = failCountsIn(work)
+      const recurred = [...counts].flatMap(([key, subject]) => (counted.has(key) ? [] : [subject]))
+      const isOfRecurrence = (line: string): boolean =>
+        recurred.some(names => names.every(name => line.split(/[ ,:]/).includes(name)))
+      counted = counts
       // The rest of an interrupted transition is planned again, and is not logged twice.
       for (const line of lines)
-        if (!before.has(line)) log('decision', line, /^decided to fence| is blocked /.test(line) ? 'warning' : 'info')
+        if (!before.has(line) || isOfRecurrence(line))
+          log('decision', line, /^decided to fence| is blocked /.test(line) ? 'warning' : 'info')
       before = new Set(lines)
     } catch (error) {
       // An exception would halt the node, and get it fenced.
@@ -29,6 +37,19 @@ export function decisionLog(log: Log): Listener {
     }
   }
   return { handlerFor: kind => (kind === 'Planned' ? signal => planned(signal as Planned) : undefined) }
+}
+
+/** The names of a resource and a node, by a key that changes with each failure there. */
+type FailCounts = ReadonlyMap<string, readonly string[]>
+
+function failCountsIn({ cib }: Work_): FailCounts {
+  return new Map(
+    cib.nodes.items.flatMap(node =>
+      node.failures.items.map(
+        ({ name, task, count, last }) => [`${name} ${node.name} ${task} ${count} ${last}`, [name, node.name]] as const,
+      ),
+    ),
+  )
 }
 
 /** Logs the nodes that join and leave, by the same names as the messages on resources and fencing. */

@@ -6,6 +6,7 @@ import { resourceAt } from '../../policy/lookup.ts'
 export interface Conditions {
   /** The settings that are on. */
   readonly switches: ReadonlySet<string>
+  readonly devices: ReadonlySet<string>
   /** The resources that have a fail count, for each node that is online. */
   readonly failed: ReadonlyMap<string, ReadonlySet<string>>
   /** The health attributes that were red when each node was last online. */
@@ -23,6 +24,7 @@ export function conditionsOf(work: Work_, before: Conditions | undefined): Condi
     [...attributes].flatMap(([name, { text }]) => (name.startsWith('#health') && text === 'red' ? name : []))
   return {
     switches: new Set(switchesOf(work)),
+    devices: new Set(work.resources.items.flatMap(({ device, name }) => (device ? name : []))),
     failed: new Map(entries.map(({ name, failures }) => [name, new Set(failures.items.map(one => one.name))])),
     unhealthy: new Map([
       ...(before?.unhealthy ?? []),
@@ -64,6 +66,7 @@ export function conditionLines(before: Conditions | undefined, now: Conditions):
     ...[...now.failed].flatMap(([node, failed]) =>
       lacking(before?.failed.get(node), failed).map(name => `the fail count of ${name} on ${node} was cleared`),
     ),
+    ...lacking(now.devices, before?.devices).map(name => `${name} is a fence device`),
   ]
   if (lines.length > mostLines)
     return [...lines.slice(0, mostLines), `${lines.length - mostLines} more such changes are not logged`]

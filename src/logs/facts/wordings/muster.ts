@@ -40,6 +40,7 @@ export const muster: Wordings = {
     line('attribute', /(?<name>#health\S*) of <node> is (?<value>red|no longer red)/, { action: 'found' }),
     line('active-twice', /<resource> is (?<reason>blocked) on .*: it is active on (?<count>\d+) nodes/),
     line('given-up', /<resource> is (?<value>blocked) on <node> until a cleanup/),
+    line('agent-type', /<resource> is a fence device/, { name: 'stonith' }),
     line('failure-ignored', /the failure of <resource> is ignored/),
     line('foreign-packets', /cannot authenticate the packets from (?<value>\S+): .*/, {
       reason: 'that it cannot authenticate, as when the sender has another authkey or other crypto settings',
