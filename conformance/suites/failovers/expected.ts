@@ -94,7 +94,7 @@ export const expected: Readonly<Record<string, Expected>> = {
   move: {
     answer: moved('cli-prefer-site'),
     fromSyslog: moved('recognises no cause'),
-    partly: move,
+    partly: or(move, /^The constraint cli-prefer-site was created by a move/),
     never: /fenc|failed/,
     roles: planned,
     outage: 'nginx',

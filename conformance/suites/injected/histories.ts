@@ -34,7 +34,7 @@ export async function checkHistories(suite: string, folder: string): Promise<Sui
 /**
  * Diagnoses the logs of a history after each fault and each repair, and returns the mistakes. Every fault so far must have its own
  * right answer, which cites no line of another fault. The latest must be in the first five lines, and none may outlast its repair.
- * The log of one `host` alone may lack a fault or its repair, so only what it says of nodes and decisions is checked, without the ends.
+ * The log of one `host` alone may lack a fault or its repair, so its answers need only be true, and admit it if an end is of another fault.
  */
 async function mistakesInHistory(
   folder: string,
@@ -60,9 +60,7 @@ async function mistakesInHistory(
     const roundOf = (told: Told | undefined) => Math.floor(stepOf(told) / 2)
     for (const [step, { truth }] of steps.entries()) {
       if (step % 2 === 1 || step > now) continue
-      const answers = diagnosis.answers
-        .filter(one => !host || one.kind !== 'resource')
-        .filter(one => roundOf(one.what[0]?.told[0]) === step / 2)
+      const answers = diagnosis.answers.filter(one => roundOf(one.what[0]?.told[0]) === step / 2)
       const own = { ...diagnosis, answers }
       // Equal decisions within ten seconds are told once.
       const isRepeated = [truth, steps[step - 2]?.truth].every(
@@ -71,7 +69,7 @@ async function mistakesInHistory(
       if (!host && !isRepeated) omissions(truth, own, stack, true).forEach(note)
       for (const text of falsehoods(truth, own, whole.map(one => one.text).join('\n'))) note(`false: ${text}`)
       const faults = answers.filter(({ severity }) => severity === 'fault')
-      for (const { text, told } of faults.flatMap(one => statementsOf(host ? { ...one, over: [] } : one)))
+      for (const { text, told } of faults.flatMap(one => statementsOf(one)))
         if (told.some(one => roundOf(one) !== step / 2)) note(`cites another fault: ${text}`)
       if (host) continue
       if (step < now) for (const one of faults) if (!one.ended) note(`not over after its repair: ${one.text}`)
@@ -86,7 +84,7 @@ async function mistakesInHistory(
 function statementsOf({ what, why, over }: Answer): Answer['what'] {
   const quoted = why.findIndex(({ text }) => text.startsWith('At about that time'))
   return [...what, ...(quoted < 0 ? why : why.slice(0, quoted)), ...over].filter(
-    ({ text }) => !text.includes('breaks off'),
+    ({ text }) => !/breaks off|may show an earlier recovery|^It failed again after a cleanup/.test(text),
   )
 }
 

@@ -184,9 +184,9 @@ function ofQuorum({ coordinator, nodes, instances, lines }: View): readonly Trou
         : ''
   const cause =
     absent.length > 0
-      ? `It does not see ${some(absent)}: the cluster does not run there, or corosync does not get through.${waiting}`
+      ? `It does not see ${some(absent)}: the cluster does not run there, or its packets do not get through.${waiting}`
       : !lines.some(({ text }) => text.toLowerCase().startsWith(`${nodes.size} node`))
-        ? 'Too many nodes are missing: the cluster does not run there, or corosync does not get through.'
+        ? 'Too many nodes are missing: the cluster does not run there, or its packets do not get through.'
         : 'No node is shown as offline, so corosync expects more votes than these nodes have: of a node that has never joined or was removed, or of a quorum device.'
   const runs = instances.some(
     one => !isDevice(one) && !isStopped(one) && one.nodes.some(node => nodes.get(node)?.state.startsWith('online')),

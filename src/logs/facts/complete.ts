@@ -21,7 +21,7 @@ export function completed(given: readonly Fact[], ids: ReadonlyMap<number, strin
       ids,
     ),
   )
-  const results = withoutRecalled(withImpliedResults(withDaemonLosses(implied).flatMap(asFailure)))
+  const results = withoutRecalled(withoutRelayed(withImpliedResults(withDaemonLosses(implied).flatMap(asFailure))))
   const facts = withUnitErrors(withImpliedCleanups(withRecordsInEffect(results)))
   const byKind = groupedBy(facts, ({ kind }) => kind)
   const near = (kind: FactKind, { at }: Fact, from: number, until: number): Fact[] =>
@@ -197,6 +197,15 @@ function withImpliedResults(facts: readonly Fact[]): Fact[] {
     const isNew = action === 'Recover' && hasStarted && record !== undefined && record.at > at - 2 * second
     return isNew ? [note({ ...record, kind: 'operation-failed' }), fact] : fact
   })
+}
+
+/** Drops the DC's reports of the results that their node has logged itself. */
+function withoutRelayed(facts: readonly Fact[]): Fact[] {
+  const keyOf = ({ resource, action, node, at }: Fact, shift = 0) =>
+    `${resource} ${action} ${node} ${Math.floor(at / second) + shift}`
+  const own = new Set(facts.flatMap(one => (one.kind === 'operation-done' && one.host === one.node ? keyOf(one) : [])))
+  const isRelayed = (one: Fact) => one.host !== one.node && [-2, -1, 0, 1, 2].some(shift => own.has(keyOf(one, shift)))
+  return facts.filter(one => one.kind !== 'operation-done' || !isRelayed(one))
 }
 
 /** corosync refuses clients during every synchronisation. Only the refusals that no completed one follows are retained. */

@@ -128,7 +128,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
     `${operation(e)} failed${e.reason ? ` with "${e.reason}"` : optional(' with code ', e.value)}`,
   'operation-timeout': e => `${operation(e)} timed out${optional(' after ', spanOf(e))}`,
   'failure-on-record': e =>
-    `${operation(e)} had failed${optional(' at ', e.when?.includes(/\d\d:\d\d:\d\d/.exec(e.told.time ?? '')?.[0] ?? '?') ? '' : e.when)}${optional(' with "', e.reason, '"')}${optional(' (fail count ', e.count, ')')}`,
+    `${operation(e)} had failed${optional(' at ', e.when?.includes(/\d\d:\d\d:\d\d/.exec(e.told.time ?? '')?.[0] ?? '?') ? '' : e.when?.replace(/(?<=:\d\d) \d{4}$/, ''))}${optional(' with "', e.reason, '"')}${optional(' (fail count ', e.count, ')')}`,
   'failure-counted': e => `${e.resource} has a fail count${optional(' of ', e.count)} on ${e.node}`,
   'failure-noted': e => `${operation(e)} has a failure on record`,
   'operation-done': e =>
@@ -201,13 +201,17 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   planned: e =>
     `the cluster decided to ${e.action?.toLowerCase()} ${e.resource} ${e.to ? `${e.node === 'its node' ? '' : `from ${e.node} `}to ${e.to}` : `on ${e.node}`}${optional(' due to ', e.reason)}${optional(': ', e.why)}`,
   attribute: e =>
-    `${e.name} of ${e.resource ?? e.node} was ${e.value === 'removed' || e.action === 'found' ? e.value : `set to ${e.value}`}`,
+    e.name?.startsWith('cli-')
+      ? `the constraint ${e.name} was ${e.value === 'removed' ? e.value : `created by a ${e.name.startsWith('cli-ban') ? 'ban or move' : 'move'}`}`
+      : `${e.name} of ${e.resource ?? e.node} was ${e.value === 'removed' || e.action === 'found' ? e.value : `set to ${e.value}`}`,
   configured: e =>
     e.reason
       ? "the scheduler's timer ran out, as it does when a rule with a date or a failure-timeout expires"
       : e.name
         ? `the constraint ${e.name} was changed`
-        : 'the configuration was changed',
+        : e.resource
+          ? `a parameter of ${e.resource} was changed`
+          : 'the configuration was changed',
   'input-saved': e => `the scheduler saved its input as ${e.name}`,
   'contact-lost': e => `${e.host} lost the token`,
   stalled: e =>

@@ -1,7 +1,7 @@
 import { groupedBy } from '../grouped.ts'
 import { type Fact, minute, second, unnamedHost } from './fact.ts'
 
-const byId = /^(?:node |nodes-|num-|status-)(\d+)$/
+const byId = /^(?:node |nodes-|num-|status-|node_state\[@id=')(\d+)(?:'\])?$/
 const fields = ['host', 'node', 'by', 'to'] as const
 const mostNames = 1_000
 

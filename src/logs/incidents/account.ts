@@ -30,6 +30,8 @@ export interface Account<Sentences = readonly Claim[]> {
   readonly usually: string | undefined
   /** The fact with which the incident was over. */
   readonly end: Fact | undefined
+  /** The incident may have been over before `end`, in a log that is missing. */
+  readonly isEndLate?: boolean
   readonly outcome: Sentences
   readonly advice: Sentences
   /** Further periods that are part of this incident. */

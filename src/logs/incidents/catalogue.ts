@@ -201,5 +201,6 @@ export const remedies: ByAspect<Text> = {
   record: cleanUp,
   'corosync-absent': ({ node }) =>
     `See \`systemctl status corosync\` and \`journalctl -b -u corosync\` on ${node}, and whether \`corosync-cmapctl\` answers.`,
-  'switched-off': ({ name }) => `If that is no longer intended, reset ${name}.`,
+  'switched-off': ({ name = '' }) =>
+    `If that is no longer intended, ${name.startsWith('cli-') ? 'remove it with `crm_resource --clear`' : `reset ${name}`}.`,
 }

@@ -24,7 +24,7 @@ const mostOfRole = 8
 
 /** Lists the events of an incident in time order, each once, and then the length of the outage. */
 export function chainOf({ path, parts, severity }: Incident, context: readonly Fact[]): Link[] {
-  const [{ event, end }] = path
+  const [{ event, end, isEndLate }] = path
   const own = path.map(({ period, evidence, event, end }) => {
     // Several daemons report one failure, and the event cites the most informative line.
     const facts = period.aspect === 'operation' ? event.from : period.facts
@@ -44,7 +44,7 @@ export function chainOf({ path, parts, severity }: Incident, context: readonly F
   const first = path.map(({ onset }) => onset).reduce((a, b) => (b.order < a.order ? b : a))
   // A live migration stops nothing.
   const isMigration = /^migrate$/i.test(event.from[0]?.action ?? '')
-  if (end?.kind !== 'operation-done' || end.at < first.at - second || isMigration) return shown
+  if (end?.kind !== 'operation-done' || end.at < first.at - second || isMigration || isEndLate) return shown
   // A restart in place is logged only on its node, so a start elsewhere may not be the first.
   const plan = effects.findLast(({ kind, resource }) => kind === 'planned' && resource === end.resource)
   if (plan?.action === 'Recover' && end.node !== (plan.to ?? plan.node) && first.host !== first.node) return shown

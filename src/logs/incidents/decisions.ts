@@ -36,7 +36,7 @@ export const planAccount: Narrator = (period, state) => {
   const changes = state
     .all(changeKinds, {}, previous?.at ?? at - reaction, at)
     .filter(one => bearsOn(one, facts) && (one.kind !== 'attribute' || one.at >= at - 3 * second || !previous))
-  const trigger = cause ? undefined : (changes.findLast(({ name, value }) => name ?? value) ?? changes.at(-1))
+  const trigger = cause ? undefined : (changes.findLast(one => one.name ?? one.value ?? one.resource) ?? changes.at(-1))
   const saved = state.first('input-saved', {}, at, at + second)
   // A stopped instance of a clone is not awaited, but its next start on that node undoes the decision.
   const results =

@@ -4,7 +4,7 @@ import { describe } from '../facts/describe.ts'
 import { type Fact, followsForCertain, minute, second, skew, upAgain } from '../facts/fact.ts'
 import { blamedIn } from '../facts/records.ts'
 import { pacemaker } from '../facts/wordings/pacemaker.ts'
-import { supports } from '../state/claims.ts'
+import { type Claim, supports } from '../state/claims.ts'
 import { closedAt, factOf, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
@@ -187,6 +187,21 @@ export const uncleanAccount: Narrator = ({ node, first, end }, state) => ({
   cause: state.causeAmong(['quorum', 'no-fencing'], first.host, first.at) ?? lossesOf(node, first, state).at(-1),
   meaning: [say`${state.all('setting').find(({ name, value }) => name?.endsWith('-enabled') && value === 'false')}.`],
 })
+
+/** The others fence a node that they have lost even if it comes back meanwhile, and its own log then has no line about that. */
+export function mayBeFenced(fact: Fact, state: State): Claim | undefined {
+  const { host, at } = fact
+  const doubt = `If the other nodes had lost ${host}, they may still have fenced it`
+  if (state.hosts > 1) return undefined
+  const start = state.first('started', { host }, at + second, at + 10 * minute)
+  if (start)
+    return unless(
+      ['node-shutdown', { node: host }, at, start.at],
+      `${doubt}: ${describe(start)}${timed('at', start)}.`,
+      start,
+    )
+  return state.reaches(host, at + minute) ? undefined : open(`${doubt}: its log ends within a minute.`, fact)
+}
 
 function lossesOf(node: string, { at }: Fact, state: State): Period[] {
   return state.current('membership', at, 3 * minute).filter(one => one.first.node === node)

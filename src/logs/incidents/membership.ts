@@ -1,12 +1,12 @@
 import { peerIsGone } from '../../formats/meanings/reasons.ts'
-import { nodeList } from '../facts/describe.ts'
+import { daemon, nodeList } from '../facts/describe.ts'
 import { type Fact, type FactKind, isMarker, minute, second, skew, upAgain } from '../facts/fact.ts'
 import { pacemaker } from '../facts/wordings/pacemaker.ts'
 import { type Claim, supports } from '../state/claims.ts'
 import { factOf, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
-import { orderIn, reasonIn } from './fencing.ts'
+import { mayBeFenced, orderIn, reasonIn } from './fencing.ts'
 import { recoveryOf } from './recovery.ts'
 import { claim, timed, unless } from './sentences.ts'
 import { linkEvidence, type Symptoms, symptomsOf } from './symptoms.ts'
@@ -52,6 +52,7 @@ export const membershipAccount: Narrator = (period, state) => {
     ...recovery,
     ...seen,
     ...found,
+    ...(fate === host && { outcome: [...recovery.outcome, mayBeFenced(first, state)] }),
     reasons: [...(seen.reasons ?? []), ...own],
     covers: [...views, ...effects, ...views.flatMap(one => state.current('token', one.first.at, 2 * minute, one.node))],
     evidence: [...symptoms.links, symptoms.token, ...recovery.evidence],
@@ -88,8 +89,11 @@ function ownFate(loss: Fact, onset: Fact, since: number, state: State): Fate {
   const mirror = recent.find(one => one.kind === 'node-lost' && one.node === host)
   // A stalled host has its symptoms only when it runs again, and so later than the other side.
   const isShared = (one: Fact) => signs.includes(one.kind) && state.first(signs, { host }, one.at - skew, one.at + skew)
+  // A link that both hosts have lost shows only the trouble of a third node.
+  const isOfThird = (one: Fact) =>
+    one.kind === 'link-down' && state.first(one.kind, { host, node: one.node }, at - 2 * minute, at)
   // A timestamp without a fraction may stand for the end of its second.
-  const sign = recent.find(one => isShared(one) && one.at + (one.at % second ? 0 : second) <= at)
+  const sign = recent.find(one => isShared(one) && !isOfThird(one) && one.at + (one.at % second ? 0 : second) <= at)
   if (sign || mirror) return partition(loss, sign, mirror, state)
   const last = before.at(-1)
   const alive = before.find(
@@ -100,8 +104,11 @@ function ownFate(loss: Fact, onset: Fact, since: number, state: State): Fate {
   // The last line of a file may lack the fraction that those before it have.
   const isAtEnd = last && before.some(one => isMarker(one) && one.at >= last.at - (last.at % second))
   if (!last || last.at > onset.at + second || !(restart ?? isAtEnd)) return { fate: 'unknown' }
-  const text = `The log of ${node} breaks off before that: unless lines are missing, it was reset, lost power, crashed or hung.`
-  const advice = `Read the event log of the management controller or hypervisor of ${node}, and look for a crash dump.`
+  // Other programs would have reported the end of corosync.
+  const isOfDaemon =
+    before.every(({ program }) => program === last.program) && /^(?:muster|corosync)$/.test(last.program)
+  const text = `The log of ${node} breaks off before that: unless lines are missing, it was reset, lost power, crashed or hung${isOfDaemon ? `, or ${daemon(last)} was killed there` : ''}.`
+  const advice = `Read ${isOfDaemon ? `the journal of ${node}. If that breaks off too, read ` : ''}the event log of the management controller or hypervisor of ${node}, and look for a crash dump.`
   return { fate: 'silent', reasons: [claim(text, last)], advice: [claim(advice, last)] }
 }
 

@@ -7,7 +7,7 @@ import type { Narrator } from './account.ts'
 import { agentAccount } from './agents.ts'
 import { absenceAccount, corosyncAccount, daemonAccount, pmxcfsAccount } from './daemons.ts'
 import { blockedAccount, jointShutdowns, planAccount } from './decisions.ts'
-import { fencingAccount, uncleanAccount } from './fencing.ts'
+import { fencingAccount, mayBeFenced, uncleanAccount } from './fencing.ts'
 import { membershipAccount } from './membership.ts'
 import { messageAccount } from './messages.ts'
 import { linkAccount, packetsAccount, tokenAccount } from './network.ts'
@@ -52,6 +52,7 @@ export const narrators: Partial<Record<Aspect, Narrator>> = {
     return end || later ? { severity: 'possible', ...(later && { outcome }) } : {}
   },
   'active-twice': twiceAccount,
+  stall: ({ last }, state, { outcome }) => ({ outcome: [...outcome, mayBeFenced(last, state)] }),
   foreign: ({ node, first, last }, state, { outcome }) => {
     const join = state.all('node-joined', { host: node }, lastTime(last) + second).find(one => one.node !== node)
     const cured = say`Possibly: ${join}${timed('at', join)}, and no such packet is logged after that.`

@@ -1,7 +1,8 @@
 import { duration } from '../duration.ts'
 import { nodeList } from '../facts/describe.ts'
 import { type Fact, isOfFenceDevice, minute, second, skew, unnamedHost } from '../facts/fact.ts'
-import { factOf } from '../state/periods.ts'
+import type { Claim } from '../state/claims.ts'
+import { factOf, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { commandsFor, ofProxmox } from './commands.ts'
@@ -59,6 +60,7 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
       // The other stacks log what they stop, unless it ran on the lost nodes.
       meaning: [
         claim(`So did ${nodeList(others.map(({ host }) => host))}.`, ...others),
+        earlierLosses(period, cause, state),
         ...(commands === ofProxmox || isSilent ? meaning : []),
       ],
       reasons: [device !== cause && say`At that time ${device?.first}.`, claim(added, reload)],
@@ -90,6 +92,21 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
   if (ring && ring.ring?.members?.length === 1 && ring.at < end.at - 5 * second)
     return { ...account, event: claim(`${node} became quorate alone`, end, ring), severity: 'possible', ...forced }
   return isOrdinary ? { ...account, severity: 'note' } : account
+}
+
+/** Names the nodes whose votes were missing already when the last one was lost. */
+function earlierLosses({ node, first }: Period, cause: Period | undefined, state: State): Claim {
+  const before = cause?.aspect === 'membership' ? cause.first.at - skew : -Infinity
+  const absent = state.current('membership', first.at, Infinity, node)
+  const losses = absent
+    .filter(one => one.first.at < before && !one.end && one.first.node !== cause?.first.node)
+    .map(one => one.first)
+  const isOrderly = losses.every(one => state.causeAmong('shutdown', one.node, one.at, 10 * minute))
+  const names = nodeList(losses.map(one => one.node))
+  return claim(
+    `${names} had ${isOrderly ? 'been shut down' : 'left'} before${timed('at', losses.at(-1)).replace(' at', ', at')}.`,
+    ...losses,
+  )
 }
 
 /** Whether the host that saw a node join then gained quorum, or logged no lack of it and had all the nodes that were ever lost. */

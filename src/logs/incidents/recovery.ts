@@ -1,5 +1,5 @@
 import { listed } from '../../report/check-text.ts'
-import { nodeList } from '../facts/describe.ts'
+import { describe, nodeList } from '../facts/describe.ts'
 import { type Fact, isOfFenceDevice, minute, second, skew } from '../facts/fact.ts'
 import { endsAll } from '../facts/placements.ts'
 import { distinctBy, groupedBy } from '../grouped.ts'
@@ -35,7 +35,10 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const pending = unexplained.flatMap(({ chosen }) => chosen ?? [])
   const isUnplaced = ({ resource }: Fact) =>
     (starts.length > 0 || back) && pending.every(one => one.resource !== resource)
-  const down = unexplained.map(({ first }) => first).filter(isUnplaced)
+  const isAbandoned = ({ first, chosen }: Shortfall) =>
+    absent !== '' && first.action === 'Stop' && !first.instance && !chosen
+  const abandoned = unexplained.filter(isAbandoned).map(({ first }) => first)
+  const down = unexplained.map(({ first }) => first).filter(one => isUnplaced(one) && !abandoned.includes(one))
   const unmoved = state
     .all('running', { program: 'status', node: absent })
     .find(one => pending.some(({ resource }) => resource === one.resource))
@@ -52,17 +55,26 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   // If a start is not logged, only the probe or monitor that found the resource running dates it.
   const seen = starts.length > 0 ? owed.flatMap(({ end }) => (end?.kind === 'running' ? end : [])) : []
   const latest = [...starts, ...seen].sort((a, b) => a.order - b.order).at(-1)
-  const end = pending.length + shown.length + down.length > 0 || stopped || mayRunTwice ? undefined : (latest ?? back)
+  const end =
+    pending.length + shown.length + down.length + abandoned.length > 0 || stopped || mayRunTwice
+      ? undefined
+      : (latest ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
   const targets = listed([...new Set(pending.map(targetOf))])
   const awaited = [...new Set(pending.map(({ action = '' }) => (/^promote$/i.test(action) ? 'promotion' : 'start')))]
   const chosen = `The cluster chose ${targets} for ${namesIn(pending, 'resource', mostNamed)}`
   const away = `No recognised line shows ${absent} joining after that.`
   const outcome: Recovery['outcome'] = [
-    claim(`${end ? overSince(end, since) : 'In part:'} ${startedText(starts)}.`, ...starts),
+    claim(`${end ? overSince(end.at < since.at ? since : end, since) : 'In part:'} ${startedText(starts)}.`, ...starts),
     end?.kind === 'running' && say`Then ${end}.`,
     { ...say`${shown[0]}.`, from: shown },
     say`${starts.length > 0 ? 'But' : 'No:'} ${stopped}.`,
+    !stopped &&
+      claim(
+        `${starts.length > 0 ? 'But' : 'No:'} the cluster chose no other node for ${namesIn(abandoned, 'resource', mostNamed)}.`,
+        ...abandoned,
+      ),
+    obstaclesTo(abandoned[0] ?? (stopped?.kind === 'unplaceable' ? stopped : undefined), state),
     open(`No recognised line shows ${lackingIn(unexplained.filter(one => down.includes(one.first)))} again.`, ...down),
     open(`${chosen}, and no recognised line shows the ${awaited.join(' or ')} there.`, ...pending),
     [
@@ -77,6 +89,14 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
     !end && !back && since.kind === 'node-lost' && maintenanceDuring(since, state),
   ]
   return { end, outcome, evidence: [...starts, back] }
+}
+
+/** Names the standbys, bans and moves that were in effect when the scheduler found no node for a resource, and gave no reason. */
+function obstaclesTo(verdict: Fact | undefined, state: State): Claim {
+  const isExplained = !verdict || state.first('unplaced', { resource: verdict.resource })
+  const settings = isExplained ? [] : state.current('switched-off', verdict.at, Infinity)
+  const held = settings.flatMap(({ first, end }) => (!end && /^(?:standby|cli-)/.test(`${first.name}`) ? first : []))
+  return claim(`Possibly related: ${held.slice(-mostNamed).map(describe).join('; ')}.`, ...held)
 }
 
 /** Finds the shortfalls of the planned resources, and unless `since` is a decision itself, those of that time and their sequels. */
@@ -96,18 +116,20 @@ function shortfallsAfter(since: Fact, plans: readonly Fact[], state: State, back
   const next = back
     ? state.first([...upheavals, 'planned'], {}, back.at + skew)
     : state.first(upheavals, {}, since.at + 10 * second)
+  const until = next?.at ?? Infinity
   const belongs = ({ first, chosen, end }: Shortfall) =>
-    first.at < (next?.at ?? Infinity) &&
+    first.at < until &&
     (end?.at ?? Infinity) >= since.at - second &&
     // An instance on the node that was left recovers nothing.
     (since.kind === 'planned' || targetOf(end ?? chosen ?? first) !== since.node) &&
     // A resource that was stopped before may be disabled, or run on a node whose log is missing.
-    (first.at >= since.at - skew || end !== undefined || (chosen?.kind === 'planned' && hasLog(chosen, state)))
-  const near = changesIn(state, since.at - minute, since.at + (plans.length > 0 ? skew : minute))
+    (first.at >= since.at - skew || (end ? end.at < until : chosen?.kind === 'planned' && hasLog(chosen, state)))
+  const begunBy = Math.min(since.at + (plans.length > 0 ? skew : minute), (back?.at ?? Infinity) + skew)
+  const near = changesIn(state, since.at - minute, begunBy)
   const others = shortfallsFrom(near, state, belongs).filter(one => belongs(one) && servesClients(one, state))
-  // A stop without a decision is of another event if it comes much later, or after the resource was back.
+  // A stop or demotion without a decision is of another event if it comes much later, or after the resource was back.
   const isOfOther = ({ resource, first, end }: Shortfall) =>
-    first.action === 'stop' &&
+    (first.action === 'stop' || first.action === 'demote') &&
     !end &&
     (first.at > since.at + 10 * second ||
       others.some(one => one.resource === resource && (one.end?.order ?? Infinity) < first.order))

@@ -40,8 +40,8 @@ export const operationAccount: Narrator = (period, state, general) => {
   const isRecalled = recoveries.length === 0 && facts.every(({ kind, when }) => kind === 'failure-on-record' && !when)
   const plans = state.all('planned', { resource }, first.at, last.at + 5 * second)
   const promotion = promotionAfter(period, state)
-  const { pending, resumed } = interruptionsOf(period, state)
-  const isAwaited = pending.length > 0
+  const interruptions = interruptionsOf(period, state)
+  const isAwaited = interruptions.pending.length > 0
   const standby = plans.find(({ why }) => why?.endsWith('(on-fail=standby)'))
   const held =
     recoveries.length + bans.length === 0 && main.action === 'monitor'
@@ -54,8 +54,10 @@ export const operationAccount: Narrator = (period, state, general) => {
     one => one.resource !== resource && one.action !== 'Recover' && !isOfFenceDevice(one),
   )
   const isLoop = period.relapses > 1 && !period.repair && bans.length === 0
+  // Every node logs each rise of a fail count, but not the recovery in between.
+  const counted = facts.filter(one => one.program.endsWith('attrd') && one.host === last.host && one.node === last.node)
   const hasRecurred =
-    period.relapses > 0 &&
+    (period.relapses > 0 || counted.length > 1) &&
     last.at > first.at + skew &&
     !period.repair &&
     facts.every(({ action }) => action === 'monitor')
@@ -65,14 +67,18 @@ export const operationAccount: Narrator = (period, state, general) => {
   const elsewhere = failures.find(({ from }) => from[0] === main)?.from.slice(1, 2) ?? []
   const there = agentMessages(agents, elsewhere, state).from
   const other = there.find(one => one.kind.startsWith('agent-') && !said.text.includes(`${one.reason}`.slice(0, -1)))
-  const { advice = [], ...reasons } = reasonsFor(main, first, [said, say`Besides, ${other}.`], state)
+  const { advice = [], reasons = [], ...usual } = reasonsFor(main, first, [said, say`Besides, ${other}.`], state)
+  const redefined = state
+    .all('configured', { resource }, first.at - minute, first.at)
+    .find(one => one.order < first.order)
   const cleanups = state.all('cleared', { resource, node: last.node }, first.at + aftermath, last.at)
   const cleanup = cleanups.find(({ order }) => facts.some(one => one.order > order && one.kind !== 'failure-on-record'))
   const relapse = period.repair && !end ? lastingFailure(period, state) : undefined
   const isRedefined = (one: Fact) => one.resource === resource && isRedefinition(one)
+  const cause = general.cause ?? state.current('plan', first.at, minute).findLast(one => one.facts.some(isRedefined))
   const done = state.all('operation-done', { resource }, first.at, (end ?? last).at)
   const forNow = say`For now: ${end}${timed('at', end)}.`
-  const recovered = isLoop && !isAwaited ? forNow : end && recoveryText(end, first, { pending, resumed })
+  const recovered = isLoop && !isAwaited ? forNow : end && recoveryText(end, first, interruptions)
   return {
     event: claim(failures.map(({ text }) => text).join(', and '), ...failures.flatMap(({ from }) => from)),
     meaning: [
@@ -82,7 +88,7 @@ export const operationAccount: Narrator = (period, state, general) => {
         (isLoop || hasRecurred) &&
           recoveries.length <= period.relapses &&
           claim(
-            `It failed again after its ${period.relapses > 1 ? 'recoveries, last' : 'recovery,'}${timed('at', last)}.`,
+            `It failed again after its ${period.relapses > 1 || counted.length > 2 ? 'recoveries, last' : 'recovery,'}${timed('at', last)}.`,
             last,
           ),
         recoveries.length > 1 && claim(again, ...recoveries.toReversed()),
@@ -105,10 +111,12 @@ export const operationAccount: Narrator = (period, state, general) => {
       claim(`That put ${standby?.node} in standby until a cleanup or failure-timeout (on-fail=standby).`, standby),
       promotion?.node !== main.node && say`${promotion}.`,
     ],
-    ...reasons,
-    cause: general.cause ?? state.current('plan', first.at, minute).findLast(one => one.facts.some(isRedefined)),
+    ...usual,
+    reasons: [...reasons, !cause && say`Before that, ${redefined}.`],
+    cause,
     ...(isRecalled && bans.length + plans.length === 0 && { severity: 'possible' }),
-    end: resumed.at(-1) ?? end,
+    end: interruptions.resumed.at(-1) ?? end,
+    isEndLate: interruptions.isLate,
     ...((stillStopped(period, state) || lostInstance(period, state) || isAwaited) && { end: undefined }),
     outcome: [
       outcomeOf(period, main, end && recovered, state),
@@ -302,7 +310,8 @@ function banOf(bans: readonly Period[], failure: Fact): Claim | undefined {
 function alongside(period: Period, state: State): Candidate {
   const failure = period.first
   const isFound = ({ kind, action }: Fact) => kind !== 'failure-on-record' && action === 'monitor'
-  const isCuredBefore = (one: Period, other: Period) => one.end && one.end.at < other.first.at - aftermath
+  const isCuredBefore = (one: Period, other: Period) =>
+    Math.min(one.end?.at ?? Infinity, closedAt(one) - aftermath) < other.first.at - aftermath
   const near = state
     .near('operation', failure.at, minute)
     .flatMap(one => (isCuredBefore(one, period) || isCuredBefore(period, one) ? [] : one.first))

@@ -24,6 +24,31 @@ test.each([
     /lost contact with n1\. The log of n1 breaks off/,
   ],
   [
+    'nor does the link to a node that was shut down, whose vote is missing too',
+    [
+      '00:10 n1 n3 (node 3) has left\n00:12 n1 link 0 to node 3 is down',
+      `00:09 n2 n3 has asked to shut down\n00:10 n2 n3 (node 3) has left\n00:11 n2 link 0 to node 3 is down
+       00:14 n2 link 0 to node 1 is down\n00:21 n2 n1 (node 1) has left\n00:21 n2 not quorate: 1 of 3 votes, quorum 2`,
+    ],
+    /n3 had been shut down before, at 10:00:10[\s\S]*The log of n1 breaks off .* or Muster was killed there/,
+  ],
+  [
+    'the stop after a failed start is not the decision that led to it',
+    [
+      `00:00 n1 decided to restart db on n1: resource definition change\n00:00 n1 start of db failed with 6 (not configured)
+       00:00 n1 decided to stop db on n1: it is configured wrongly (fail count INFINITY)\n00:00 n1 no other node can run db: so it is`,
+    ],
+    /Before that, the cluster decided to restart db on n1 due to resource definition change/,
+  ],
+  [
+    'the stop of an instance has not ended when another has taken over its role',
+    [
+      `00:00 n1 decided to stop db:1 on n2: n2 is in standby\n00:00 n1 decided to promote db:0 on n1\n00:01 n1 promote of db done
+       00:30 n1 monitor of web failed with 1 (error)`,
+    ],
+    /Also: .*stop db on n2\. The reason: n2 is in standby\. \(/,
+  ],
+  [
     'a fencing keeps its first reason if the node is lost later',
     [
       `00:05 n1 on n3, monitor of db failed with 1 (error)\n00:05 n1 decided to fence n3: db failed there
@@ -76,4 +101,22 @@ test('a resource that stays stopped leads one whose restart only another log wou
   const log = `00:00 n2 on n1, web does not run any more\n00:00 n2 decided to recover web on n1: it has failed
     00:30 n2 db does not run any more\n00:30 n2 decided to stop db on n2: it failed, and on-fail says to stop`
   expect(await firstLines([musterJournal(log)])).toMatch(/^What: .*monitor of db on n2/)
+})
+
+test('two commands within three seconds are two decisions', async () => {
+  const log = journal(`00:00 pacemaker-schedulerd notice: Actions: Stop app ( alpha ) due to node availability
+    00:03 pacemaker-schedulerd notice: Actions: Restart vip ( alpha ) due to resource definition change`)
+  expect(await firstLines([log])).toMatch(
+    /^What: .*10:00:03 .*restart vip on alpha due to resource definition change\. \(/,
+  )
+})
+
+test("the DC's report of a start does not put it before those that it waited for", async () => {
+  const started = name => `00:05 pacemaker-controld notice: Result of start operation for ${name} on beta: ok`
+  const dc = journal(`00:00 pacemaker-controld notice: Result of monitor operation for app on alpha: not running
+    00:05 pacemaker-schedulerd notice: Actions: Recover app ( alpha -> beta )
+    00:05 pacemaker-controld notice: Initiating start operation app_start_0 on beta
+    00:05 pacemaker-controld notice: Initiating monitor operation app_monitor_2000 on beta`)
+  const own = journal(`${started('fs')}\n${started('app')}`).replaceAll(' alpha ', ' beta ')
+  expect(await firstLines([dc, own])).toMatch(/Over: +Yes, as of 10:00:05: app was started on beta\. \(1\.log:2\)/)
 })

@@ -35,7 +35,7 @@ const isRingDaemon = ({ name = 'corosync' }: Fact) => /^(?:corosync|muster)$/i.t
 /** Whether the value of an attribute keeps resources from running, or the cluster from managing them. */
 function switchesOff({ name = '', value = '' }: Fact): boolean {
   if (name === 'is-managed' || name === 'target-role') return /^(?:false|stopped)$/i.test(value)
-  return /^(?:standby|maintenance|stop-all)/.test(name) && /^(?:on|true|yes|1)$/.test(value)
+  return /^(?:standby|maintenance|stop-all|cli-)/.test(name) && /^(?:on|true|yes|1)$/.test(value)
 }
 
 /** Whether an agent reports by an attribute that its node is unfit, as `ocf:pacemaker:ping` does. */
@@ -60,10 +60,10 @@ function recovers({ kind, action, node, program, isOfClone }: Fact, seen: readon
 /** Pacemaker plans all its actions at once, and repeats those of an aborted transition. Proxmox VE decides in rounds. */
 function pauseOfPlan({ resource, action, reason, why, program }: Fact, seen: readonly Fact[]): number {
   const isRepeated = seen.some(one => one.resource === resource && one.action === action && one.why === why)
-  // These reasons mark a new command of an operator.
-  if (!isRepeated && program === 'muster' && /definition change|target-role|or ban command/.test(`${reason ?? why}`))
-    return second / 4
-  return (isRepeated || program === 'pve-ha-crm' ? 10 : 3) * second
+  if (isRepeated || program === 'pve-ha-crm') return 10 * second
+  // These reasons mark a failure of the plan, or a new command of an operator.
+  if (/fail count|has failed/.test(`${why}`) && seen.some(one => one.resource === resource)) return -1
+  return /definition change|target-role|or ban command/.test(`${reason ?? why}`) ? second / 4 : 3 * second
 }
 
 /** DRBD and dlm log through the kernel. A line without a program may be of any. */

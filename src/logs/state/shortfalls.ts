@@ -67,7 +67,7 @@ function shortfallOf(first: Fact, state: State): Shortfall | undefined {
 function followed(first: Fact, state: State, until: number): Shortfall | undefined {
   const { resource, node, at } = first
   const action = actionOf(first)
-  if (!resource || !action || isCopy(first, state)) return undefined
+  if (!resource || !action) return undefined
   // The decision behind a stop says where the resource is to go.
   const plans = first.action === 'stop' ? state.all('planned', { resource, node }, at - 10 * minute, at) : []
   const plan = plans.findLast(one => actionOf(one) === action && !precedes(first, one))
@@ -91,12 +91,11 @@ function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): S
     const isNew = precedes(first, fact) || fact === first
     if (isDecision(fact)) {
       if (actionOf(fact) !== action || !(isNew || fact.kind === 'planned')) continue
-      if (fact.action === 'Stop' && isInstance) return undefined
+      if ((fact.action === 'Stop' && isInstance) || (chosen && showsResult(fact, chosen, state))) return undefined
       chosen = /^(?:Stop|Demote)$/.test(fact.action ?? '') ? undefined : fact
       node = targetOf(fact)
     } else if (fact.kind === 'operation-done') {
-      const isSuccess = fact.action === action && !isCopy(fact, state)
-      if (isSuccess && (isNew || !isUndone(fact, state))) return { ...shortfall, chosen, end: fact }
+      if (fact.action === action && (isNew || !isUndone(fact, state))) return { ...shortfall, chosen, end: fact }
     } else if (isFresh(fact, first, chosen)) {
       if (fact.kind === 'running' && (action === 'start' || fact.value)) return { ...shortfall, chosen, end: fact }
       // A monitor fails only after the resource has run.
@@ -104,6 +103,16 @@ function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): S
     }
   }
   return { ...shortfall, chosen }
+}
+
+/** Whether a decision takes a resource from the node that an earlier one had chosen, and whose log with the result is missing. */
+function showsResult(decision: Fact, chosen: Fact, state: State): boolean {
+  const { kind, action, resource, node, at } = decision
+  if (kind !== 'planned' || action === 'Promote' || node !== targetOf(chosen) || at <= chosen.at + skew) return false
+  // The scheduler repeats a decision until it is carried out.
+  const isRepeated = action === chosen.action && targetOf(decision) === node
+  const failures = state.all(['operation-failed', 'operation-timeout'], { resource, node }, chosen.at, at)
+  return !isRepeated && !hasLog(chosen, state) && failures.every(one => one.action === 'monitor')
 }
 
 /** Whether a monitor or a status tells of the time after a decision. It may still show the resource where it was. */
@@ -153,15 +162,6 @@ function actionOf({ kind, action = '' }: Fact): Shortfall['action'] | undefined 
 /** The lines of different hosts within one second may be in any order. */
 function precedes(a: Fact, b: Fact): boolean {
   return a.host === b.host ? a.order < b.order : a.at <= b.at - second
-}
-
-/** Whether the DC reports a result that the node has logged itself. */
-function isCopy({ kind, action, resource, node, host, at }: Fact, state: State): boolean {
-  const own =
-    kind === 'operation-done' && host !== node
-      ? state.all(kind, { resource, node, host: node }, at - skew, at + skew)
-      : []
-  return own.some(one => one.action === action)
 }
 
 /** Whether a node gave up at once what it had started or promoted. */

@@ -53,6 +53,11 @@ export class State {
     return this.all(...search)[0]
   }
 
+  /** The number of hosts that have written a line. */
+  get hosts(): number {
+    return [...this.#byHost.keys()].filter(host => !host?.startsWith('the ')).length
+  }
+
   /** Whether the log of a host reaches the second of a time. */
   reaches(host: string, time: number): boolean {
     return (this.#byHost.get(host)?.at(-1)?.at ?? -Infinity) >= startOf(time)

@@ -43,4 +43,27 @@ export const cibChanges: readonly Wording[] = [
     name: 'target-role',
     value: 'removed',
   }),
+  line('attribute', /\+\+ \/cib\/configuration\/constraints: +<rsc_location id="(?<name>cli-(?:ban|prefer)-[^"]+)"/, {
+    node: 'the cluster',
+    value: 'on',
+  }),
+  line('attribute', /-- \/cib\/configuration\/constraints\/rsc_location\[@id='(?<name>cli-(?:ban|prefer)-[^']+)'\]$/, {
+    node: 'the cluster',
+    value: 'removed',
+  }),
+  // The value is left out, since it may be a secret.
+  line('configured', /\+ +\/cib\/configuration\S+primitive\[@id='<resource>'\]\/instance_attributes\S+: +@value=/),
+  // On other nodes, only the CIB's record of a failure has its reason.
+  line(
+    'operation-timeout',
+    /\+\+ \S+ +<lrm_rsc_op id="\S+_last_failure_0" operation_key="<operation>".* exit-reason="Resource agent did not complete within (?<span>\w+)" on_node="<node>"/,
+  ),
+  line(
+    'agent-error',
+    /\+\+ \S+ +<lrm_rsc_op id="\S+_last_failure_0" operation_key="<operation>".* exit-reason="(?<reason>[^" ]+ [^"]+)" on_node="<node>"(?!.* op-status="[1-9])/,
+  ),
+  line(
+    'agent-error',
+    /\+ +\/cib\/status\/(?<node>node_state\[@id='\d+'\])\S+_last_failure_0'\]: +@operation_key=<operation>,.* @exit-reason=(?!Resource agent did not)(?<reason>[^ ,]+ .+?), @(?!.*op-status=[1-9])/,
+  ),
 ]

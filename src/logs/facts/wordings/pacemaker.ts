@@ -76,6 +76,10 @@ export const pacemaker: Wordings = {
     line('operation-failed', /Operation <operation> \(node=<node>, call=\d+, status=\d.*\) (?<reason>Error)$/),
     line('operation-failed', /Operation <operation>: <failure> \(node=<node>/),
     // The DC's view of a result. A probe that finds a resource running has not failed.
+    line(
+      'running',
+      /Transition \d+ action \d+ \(<resource>_monitor_0 on <node>\): .* but got '(?:ok|OK|(?<value>master|[Pp]romoted))'/,
+    ),
     line(undefined, /.*_monitor_0\b.*(?:vs\. rc: [078]\)|but got '(?:ok|OK|[Nn]ot running|master|[Pp]romoted)')/),
     line(
       'operation-failed',
@@ -94,11 +98,6 @@ export const pacemaker: Wordings = {
     // A terminal may have cut off the closing bracket.
     line('agent-error', /<printed>ocf-exit-reason:(?<reason>.*?)(?: \])?$/),
     line('agent-error', /<operation>@<node> output \[ .*?ocf-exit-reason:(?<reason>.*?)(?:\\n| \]$|$)/),
-    // On other nodes, only the CIB's record has the reason.
-    line(
-      'agent-error',
-      /\+\+ \S+ +<lrm_rsc_op id="\S+_last_failure_0" operation_key="<operation>".* exit-reason="(?<reason>[^" ]+ [^"]+)" on_node="<node>"(?!.* op-status="[1-9])/,
-    ),
     // A hyphen joins the node and the resource, and both may contain one. `completed` finds the right split.
     line('agent-error', /(?<value>[^\s-]+)-<operation>:\d+ \[ .*?ocf-exit-reason:(?<reason>.*?)(?:\\n| \]$|$)/),
     // Agents also print these messages on standard error when they succeed.

@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest'
+import { reportDiagnosis } from '../report/text.ts'
+import { diagnosed, journal, musterJournal } from '../testing/diagnosed.ts'
+
+// Most users give the log of one node, which lacks what the others did.
+
+const report = async (...logs) => reportDiagnosis(await diagnosed(logs), false)
+const counted = (time, from, to) =>
+  `${time} pacemaker-attrd notice: Setting last-failure-web#monitor_2000[beta]: ${from} -> ${1_767_348_000 + to}\n`
+const failure = counted('00:00', '(unset)', 0)
+const result = (time, action) =>
+  `${time} pacemaker-controld notice: Result of ${action} operation for web on alpha: ok\n`
+const lost = '00:40 pacemaker-controld notice: Node beta state is now lost\n'
+const diff = (time, text) => `${time} pacemaker-based info: ${text}\n`
+const record = "/cib/status/node_state[@id='2']/lrm[@id='2']/lrm_resources/lrm_resource[@id='web']"
+const ban = '<rsc_location id="cli-ban-web-on-gamma" rsc="web" role="Started" node="gamma" score="-INFINITY"/>'
+const fenced = `00:30 pacemaker-schedulerd warning: Cluster node beta will be fenced: peer is no longer part of the cluster
+  00:30 pacemaker-schedulerd notice: Actions: Stop       web     (  beta )  due to node availability
+  00:31 pacemaker-controld notice: Peer beta was terminated (reboot) by alpha on behalf of pacemaker-controld.7: OK\n`
+
+test('a start after another event does not date the recovery from a failure elsewhere', async () => {
+  const late = await report(journal(failure + lost + result('00:45', 'start')))
+  const { answers } = await diagnosed([journal(failure + lost + result('00:45', 'start'))])
+  const failed = answers.find(({ kind }) => kind === 'resource')
+  expect(late).toContain('monitor of web on beta failed')
+  expect(failed.text).toContain('A log that is missing may show an earlier recovery.')
+  expect(failed.chain.map(({ role }) => role)).not.toContain('outage')
+})
+
+test('a start that waits only for a slow stop elsewhere does', async () => {
+  const text = await report(journal(failure + result('00:45', 'start')))
+  expect(text).toMatch(/Over: +Yes, as of 10:00:45: web was started on alpha\. \(/)
+  expect(text).toMatch(/outage +about 45 s/)
+})
+
+test.each([
+  [
+    'each rise of a fail count is a new failure',
+    failure + counted('00:20', '1767348000', 20) + counted('00:40', '1767348020', 40),
+    /It failed again after its recoveries, last at 10:00:40/,
+  ],
+  [
+    'a later record in the CIB has the reason of a failure elsewhere',
+    `00:00 pacemaker-controld notice: Node beta state is now member | nodeid=2 previous=unknown\n${failure}${diff('00:00', `+  ${record}/lrm_rsc_op[@id='web_last_failure_0']:  @operation_key=web_monitor_2000, @operation=monitor, @exit-reason=no reply, twice, @call-id=40, @rc-code=1`)}`,
+    /Why: +The agent said "no reply, twice"/,
+  ],
+  [
+    'a record in the CIB shows a timeout elsewhere',
+    diff(
+      '00:00',
+      `++ ${record}:  <lrm_rsc_op id="web_last_failure_0" operation_key="web_monitor_2000" exit-reason="Resource agent did not complete within 3s" on_node="beta" op-status="2"/>`,
+    ) + failure,
+    /monitor of web on beta timed out after 3 s/,
+  ],
+  [
+    'a changed parameter precedes a failure, and its value is not shown',
+    diff(
+      '00:00',
+      "+  /cib/configuration/resources/primitive[@id='web']/instance_attributes[@id='a']/nvpair[@id='p']:  @value=secret",
+    ) + failure,
+    /^(?![\s\S]*secret)[\s\S]*Before that, a parameter of web was changed/,
+  ],
+  [
+    'a ban is told without the decision of the DC',
+    diff('00:00', `++ /cib/configuration/constraints:  ${ban}`) + result('00:01', 'stop'),
+    /cli-ban-web-on-gamma was created by a ban or move[\s\S]*crm_resource --clear/,
+  ],
+  [
+    'a resource of a fenced node may have no other, because of a ban',
+    diff('00:00', `++ /cib/configuration/constraints:  ${ban}`) + fenced,
+    /Over: +No: the cluster chose no other node for web\. Possibly related: the constraint cli-ban-web-on-gamma/,
+  ],
+  [
+    'a ban that was removed is no obstacle',
+    diff('00:00', `++ /cib/configuration/constraints:  ${ban}`) +
+      diff('00:05', "-- /cib/configuration/constraints/rsc_location[@id='cli-ban-web-on-gamma']") +
+      fenced,
+    /Over: +No: the cluster chose no other node for web\. No recognised/,
+  ],
+  [
+    'a failback does not undo the end of a failover',
+    `00:31 pacemaker-controld notice: Peer beta was terminated (reboot) by alpha on behalf of pacemaker-controld.7: OK
+     ${result('00:31', 'promote')}00:35 pacemaker-controld notice: Node beta state is now member\n${result('00:37', 'demote')}`,
+    /Over: +Yes, as of 10:00:31: web was promoted on alpha\. beta was back/,
+  ],
+  [
+    'a node that has paused may be fenced without a line in its own log',
+    '00:00 corosync [MAIN  ] Corosync main process was not scheduled for 9336.1 ms (threshold is 2920.0 ms). Consider token timeout increase.',
+    /they may still have fenced it: its log ends within a minute/,
+  ],
+])('%s', async (_, log, expected) => {
+  expect(await report(journal(log))).toMatch(expected)
+})
+
+test('a later move from the chosen node shows that a resource was started there', async () => {
+  const text = await report(
+    musterJournal(`00:00 n1 decided to fence n2: peer is no longer part of the cluster
+      00:00 n1 decided to move db from n2 to n3: n2 is lost\n00:01 n1 n2 is fenced\n00:20 n1 n2 (node 2) has joined
+      00:21 n1 decided to move db from n3 to n2: n2 wins by 2 to 1`),
+  )
+  expect(text).toMatch(/Over: +Yes, as of 10:00:20: n2 was back/)
+})
