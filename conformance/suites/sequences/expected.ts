@@ -66,6 +66,15 @@ export const expected: Readonly<Record<string, Expected>> = {
     status: noQuorum,
     never: /lost contact|fenced/,
   },
+  'shutdown-then-power-loss': {
+    logs: /^What: [^.]*op1 lost quorum.*op3 had been shut down before.*log of op2 breaks off.* Over: No /,
+    status: noQuorum,
+    never: /points to the network/,
+  },
+  'bans-then-power-loss': {
+    logs: /^What: [^.]*op3 was fenced.* Over: In part.*(?:no other node for db|no node on which db may run)/,
+    status: /Stopped, and not shown as disabled: db\./,
+  },
   'split-brain': {
     logs: /^What: [^.]*were started on op[12].* still running on op3.*partitioned.* Over: No .*enable fencing/,
     status: offline,

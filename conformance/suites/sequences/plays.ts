@@ -70,6 +70,18 @@ export const plays: Readonly<Record<string, (c: Cluster) => Promise<void>>> = {
     await c.stop(c.host(2))
     await pause()
   },
+  'shutdown-then-power-loss': async c => {
+    await c.stop(c.last)
+    // Both others log the link to that node as down within this time.
+    await sleep(6_000)
+    await c.powerOff(c.host(2))
+    await pause()
+  },
+  'bans-then-power-loss': async c => {
+    for (const { name } of c.others) await tool(c, c.first, 'crm_resource', '-r', 'db', '--ban', '-N', name)
+    await c.powerOff(c.last)
+    await c.served(...c.others)
+  },
   'split-brain': split,
   'split-brain-then-healed': async c => {
     await split(c)
