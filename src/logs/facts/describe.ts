@@ -169,6 +169,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
     `${e.name} on ${e.node} ${e.reason ?? `was ended by signal ${e.value}`}${optional(' with status ', e.count)}`,
   'cannot-start': e => `${e.name} on ${e.node} could not start${optional(': ', e.reason)}`,
   unfenceable: e => `${e.node} was unclean${optional(' (', e.reason, ')')} and could not be fenced`,
+  unmanaged: () => 'the scheduler fenced no node, because no resource was managed',
   'no-fencing': () => 'no resource could start, because fencing was enabled and no fence device was configured',
   'fence-agent-error': e => `${e.device ?? e.program} on ${e.node} reported "${e.reason}"`,
   'servant-well': e => `sbd on ${e.node} found its servant ${e.name} healthy`,

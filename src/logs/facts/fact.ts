@@ -64,7 +64,7 @@ type ResourceKind =
 type FencingKind =
   | ('fence-wanted' | 'fence-requested' | 'fence-delayed' | 'fence-awaited' | 'fence-written' | 'fence-received')
   | ('fenced' | 'fence-failed' | 'device-failed' | 'no-device' | 'fence-given-up' | 'fenced-alive' | 'unfenced')
-  | ('unfenceable' | 'fence-passed' | 'no-fencing' | 'fence-agent-error' | 'unfence-failed')
+  | ('unfenceable' | 'fence-passed' | 'no-fencing' | 'fence-agent-error' | 'unfence-failed' | 'unmanaged')
 type WatchdogKind =
   | ('servant-late' | 'disk-slow' | 'disks-lost' | 'watchdog-starved' | 'watchdog-expired' | 'watchdog-fed')
   | ('self-reset' | 'timeouts-misfit' | 'lock-lost' | 'cannot-send')

@@ -108,7 +108,7 @@ function wordedFact({ program, said, level }: ProgramLine, brief: string, detail
     const { groups = {} } = found
     const stated: Record<string, string> = { kind, ...fixed }
     const capture = (name: string, text: string | undefined) => {
-      if (text) stated[name] = quoted(balanced(text))
+      if (text) stated[name] = quoted(balanced(unescaped(text)))
     }
     capture('resource', /\(([^:)]+)/.exec(program)?.[1])
     if (/^node-(?:joined|lost)/.test(kind)) capture('value', /^nodeid=(\d+) /.exec(detail)?.[1])
@@ -146,6 +146,13 @@ function quoted(bytes: string): string {
     .replace(/\s+/g, ' ')
     .trim()
   return text.length > longestQuote ? `${text.slice(0, longestQuote)}…` : text
+}
+
+const entities: Readonly<Record<string, string>> = { amp: '&', apos: "'", quot: '"', lt: '<', gt: '>' }
+
+/** An agent's reason that has passed through the CIB has the escapes of XML. */
+function unescaped(text: string): string {
+  return text.replace(/&(amp|apos|quot|lt|gt);/g, (all, name: string) => entities[name] ?? all)
 }
 
 /** The result `1 (unknown error)` leaves a parenthesis that nothing opens. */

@@ -7,6 +7,8 @@ import type { Narrator } from './account.ts'
 import { claim, isKnownFault, quoting, say } from './sentences.ts'
 
 const results = ['operation-done', 'operation-failed', 'running'] as const
+/** Pacemaker puts this in the place of the agent's reason. */
+const ofTimeout = /^Resource agent did not complete/
 
 /** Explains the errors of a resource agent or a fence agent. An agent also logs errors during operations that succeed. */
 export const agentAccount: Narrator = (period, state) => {
@@ -45,5 +47,19 @@ export function agentMessages(agents: readonly Period[], failures: readonly Fact
     failures.some(one => at >= one.at - 2 * minute && at <= one.at + 2 * second && (!action || action === one.action))
   const logged = agents.flatMap(one => (isThere(one) ? one.facts : [])).filter(isOf)
   const given = failures.filter(({ kind }) => kind !== 'operation-timeout')
-  return quoting(lead(logged[0]), [...logged, ...given], one => (given.includes(one) ? resultOf(one).why : one.reason))
+  const isTimeout = logged.length === 0 && given.every(one => ofTimeout.test(resultOf(one).why ?? ''))
+  return quoting(isTimeout ? 'Pacemaker recorded' : lead(logged[0]), [...logged, ...given], one =>
+    given.includes(one) ? resultOf(one).why : one.reason,
+  )
+}
+
+/** Quotes the first message of the agent on another node that differs from what it has `said` on the first. */
+export function otherMessage(agents: readonly Period[], failures: readonly Fact[], said: Claim, state: State): Claim {
+  const messageOf = (one: Fact) => (failures.includes(one) ? resultOf(one).why : one.reason) ?? ''
+  // A later attempt often fails only because of the first, so its result is quoted only if that has no message.
+  const isWanted = (one: Fact) => !failures.includes(one) || said.from.length === 0
+  const other = agentMessages(agents, failures, state)
+    .from.filter(isWanted)
+    .find(one => !said.text.includes(messageOf(one).slice(0, -1)) && !ofTimeout.test(messageOf(one)))
+  return quoting(`Besides, on ${other?.node} ${lead(other).replace('The', 'the')}`, other ? [other] : [], messageOf)
 }

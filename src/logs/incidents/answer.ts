@@ -133,7 +133,11 @@ function effectOf({ path: [{ period: own, onset, end, meaning }], parts }: Incid
     ({ period, event }) =>
       isNew(period.first) && !period.facts.some(one => told.has(one)) && !event.from.some(isOfFenceDevice),
   )
-  const [effect] = notable.flatMap(one => effects.filter(({ period }) => period.aspect === one))
+  // One instance of a clone matters less to clients.
+  const weight = ({ event }: Account) => Number(!event.from[0]?.instance)
+  const [effect] = notable.flatMap(one =>
+    effects.filter(({ period }) => period.aspect === one).sort((a, b) => weight(b) - weight(a)),
+  )
   const isLast = effect && [...told].every(({ at }) => at <= effect.period.first.at + skew)
   return effect && { ...effect.event, text: `${isLast ? 'Then' : 'Meanwhile'} ${effect.event.text}.` }
 }

@@ -150,7 +150,11 @@ function causeOfDecision(decision: Fact, state: State, obstacles: readonly Aspec
   const hadEnded = ({ aspect, end }: Period) =>
     end &&
     (aspect === 'operation' ? end.at < at - skew : /^(?:switched-off|ban)$/.test(aspect) && end.order < decision.order)
-  const recent = (aspect: Aspect, span = reaction) => state.current(aspect, at, span).filter(one => !hadEnded(one))
+  // A ban or move names no node that identifies its effect, which is therefore the first decision after it.
+  const isSpent = ({ first }: Period) =>
+    first.name?.startsWith('cli-') && state.first('planned', {}, first.at, at - 2 * second)
+  const recent = (aspect: Aspect, span = reaction) =>
+    state.current(aspect, at, span).filter(one => !hadEnded(one) && !isSpent(one))
   const isUnnamed = (name: string) => /^(?:a node|its node|the cluster)$/.test(name)
   const isOwn = ({ first }: Period) =>
     first.resource ? first.resource === resource : first.node === node || isUnnamed(first.node) || node === 'its node'
@@ -197,10 +201,10 @@ export function isRedefinition({ reason }: Pick<Fact, 'reason'>): boolean {
 }
 
 /** Explains the scheduler's reason, if that is jargon. */
-function meaningOf({ reason = '', resource }: Fact): string | undefined {
+function meaningOf({ reason = '', resource, instance }: Fact): string | undefined {
   const [, other] = /^(?:unrunnable|colocation with|required) (?!stonith |one-or-more)(\S+)/.exec(reason) ?? []
   if (reason === 'node availability')
-    return `The scheduler had no node for this instance of ${resource}, as when it is disabled or banned, or its node leaves.`
+    return `The scheduler had no node for ${instance ? 'this instance of ' : ''}${resource}, as when it or what it depends on is disabled or banned, or its node leaves.`
   if (isRedefinition({ reason })) return `The parameters of ${resource} were changed.`
   return other && `A constraint or a group ties ${resource} to ${other}.`
 }

@@ -2,7 +2,7 @@ import { describe } from '../facts/describe.ts'
 import { type Fact, minute, second, skew } from '../facts/fact.ts'
 import type { Claim } from '../state/claims.ts'
 import type { Period } from '../state/periods.ts'
-import { changesIn, hasLog, type Shortfall, shortfallsFrom } from '../state/shortfalls.ts'
+import { changesIn, hasLog, isUndone, type Shortfall, shortfallsFrom } from '../state/shortfalls.ts'
 import type { State } from '../state/state.ts'
 import { lackingIn, servesClients, startedText, startsIn } from './recovery.ts'
 import { claim, open, overSince } from './sentences.ts'
@@ -49,6 +49,7 @@ export function interruptionsOf(period: Period, state: State): Interruptions {
   // Within a second, the lines of another host may be in any order.
   const isSequel = (one: Fact) =>
     (one.order > end.order || (one.at >= end.at && one.host !== end.host)) &&
+    !(one.node !== end.node && isUndone(one, state)) &&
     (one.resource !== end.resource ||
       one.action !== end.action ||
       (state.clones.has(end.resource) && one.node !== end.node))

@@ -60,11 +60,41 @@ export const fencingAccount: Narrator = (period, state) => {
     ...result,
     ...(restart && supports(state, both) && recoveryOf(restart, [], state, node, until)),
     ...trigger,
-    meaning: [...(result.meaning ?? []), ...(trigger.meaning ?? []), ...(first.host === node ? [] : [race, both])],
+    meaning: [
+      ...(result.meaning ?? []),
+      ...(trigger.meaning ?? []),
+      delayByMaintenance(period, state),
+      ...(first.host === node ? [] : [race, both]),
+    ],
     advice: [...(result.advice ?? []), delay, ...(trigger.advice ?? [])],
     covers: [...related.filter(isNear), ...(result.covers ?? []), ...state.periods('dlm').filter(isNear)],
     evidence: [...own, state.first('input-saved', {}, first.at, first.at + second), ...(result.evidence ?? [])],
   }
+}
+
+/** The cluster fences no lost node while it manages no resource. */
+function delayByMaintenance({ node, first }: Period, state: State): Claim | undefined {
+  const [loss] = state
+    .periods('membership')
+    .filter(one => one.first.node === node && one.first.at < first.at && (one.end?.at ?? Infinity) >= first.at)
+  if (!loss) return undefined
+  const held = state
+    .periods('switched-off')
+    .find(
+      ({ first: on, end }) =>
+        on.name === 'maintenance-mode' &&
+        on.at <= loss.first.at &&
+        end &&
+        end.at > loss.first.at &&
+        Math.abs(end.at - first.at) <= 10 * second,
+    )
+  const text = `The fencing had waited${timed('since', loss.first)}, because`
+  return held
+    ? claim(`${text} maintenance-mode was on.`, held.end, held.first)
+    : claim(
+        `${text} no resource was managed, as in maintenance-mode.`,
+        state.first('unmanaged', {}, loss.first.at, first.at),
+      )
 }
 
 function afterSuccess(period: Period, done: Fact, plans: readonly Fact[], state: State): Draft {
@@ -247,7 +277,14 @@ function triggerOf(period: Period, state: State): Draft {
     return { cause: failed, stated, meaning }
   }
   // A fencing is reported after it has cut the node off. Without its request, either may be the cause of the other.
-  const mayBeLoss = given ? peerIsGone.test(reason) : !first.kind.startsWith('fenced') || first.by === 'a human'
+  // But if the controller has asked for it, the attribute manager would have logged the fail count of any other reason.
+  const isOwnDecision =
+    period.facts.some(({ client = '' }) => client === 'pacemaker-controld') &&
+    state.first('node-lost', { node, program: 'pacemaker-attrd' }, first.at - minute, first.at - second) &&
+    !state.first(['operation-failed', 'failure-on-record'], { node }, first.at - 10 * minute)
+  const mayBeLoss = given
+    ? peerIsGone.test(reason)
+    : !first.kind.startsWith('fenced') || first.by === 'a human' || isOwnDecision
   const isEarlier = ({ first: loss }: Period) =>
     loss.node === node && (given ? loss.at <= first.at + second : loss.order < first.order)
   const losses = state.near('membership', first.at, 3 * minute).filter(isEarlier)

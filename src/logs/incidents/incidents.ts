@@ -136,7 +136,9 @@ function latestFirst(aspect: Aspect, state: State): Period[] {
   const bursts: Period[][] = []
   for (const period of periods.sort((a, b) => order(a) - order(b))) {
     const since = period.first.at - (bursts[0]?.[0]?.first.at ?? -Infinity)
-    const isOver = bursts[0]?.every(({ end }) => end && end.at < period.first.at - aftermath)
+    const isOver = bursts[0]?.every(
+      ({ end, first }) => end && (end.at < period.first.at - aftermath || first.resource === period.first.resource),
+    )
     if (/^(?:operation|replica)$/.test(aspect) ? since <= burst && !isOver : aspect === 'plan' && since < second / 4)
       bursts[0]?.push(period)
     else bursts.unshift([period])

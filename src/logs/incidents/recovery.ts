@@ -91,11 +91,13 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   return { end, outcome, evidence: [...starts, back] }
 }
 
-/** Names the standbys, bans and moves that were in effect when the scheduler found no node for a resource, and gave no reason. */
+/** Names the standbys, bans, moves and disabled resources that were in effect when the scheduler found no node for a resource, and gave no reason. */
 function obstaclesTo(verdict: Fact | undefined, state: State): Claim {
   const isExplained = !verdict || state.first('unplaced', { resource: verdict.resource })
   const settings = isExplained ? [] : state.current('switched-off', verdict.at, Infinity)
-  const held = settings.flatMap(({ first, end }) => (!end && /^(?:standby|cli-)/.test(`${first.name}`) ? first : []))
+  const held = settings.flatMap(({ first, end }) =>
+    !end && /^(?:standby|cli-|target-role)/.test(`${first.name}`) ? first : [],
+  )
   return claim(`Possibly related: ${held.slice(-mostNamed).map(describe).join('; ')}.`, ...held)
 }
 

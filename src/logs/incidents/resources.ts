@@ -6,7 +6,7 @@ import type { Candidate, Claim } from '../state/claims.ts'
 import { closedAt, factOf, type Period } from '../state/periods.ts'
 import { aftermath, type State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
-import { agentMessages, isAbout } from './agents.ts'
+import { agentMessages, isAbout, otherMessage } from './agents.ts'
 import { cleanUp, commandsFor, isOfProxmox, testDevice } from './commands.ts'
 import { actionsIn, isRedefinition } from './decisions.ts'
 import { interruptionsOf, recoveryText } from './dependents.ts'
@@ -64,14 +64,13 @@ export const operationAccount: Narrator = (period, state, general) => {
   const again = `The cluster decided at least ${recoveries.length} times to recover it, last${timed('at', recoveries.at(-1))}: it fails again${period.relapses > 0 ? '' : ', or its recovery does not finish'}.`
   const failedStop =
     'After a failed stop the cluster by default fences the node, or without fencing blocks the resource.'
-  const elsewhere = failures.find(({ from }) => from[0] === main)?.from.slice(1, 2) ?? []
-  const there = agentMessages(agents, elsewhere, state).from
-  const other = there.find(one => one.kind.startsWith('agent-') && !said.text.includes(`${one.reason}`.slice(0, -1)))
-  const { advice = [], reasons = [], ...usual } = reasonsFor(main, first, [said, say`Besides, ${other}.`], state)
+  const elsewhere = facts.filter(({ action, node }) => action === main.action && node !== main.node)
+  const besides = otherMessage(agents, elsewhere, said, state)
+  const { advice = [], reasons = [], ...usual } = reasonsFor(main, first, [said, besides], state)
   const redefined = state
     .all('configured', { resource }, first.at - minute, first.at)
     .find(one => one.order < first.order)
-  const cleanups = state.all('cleared', { resource, node: last.node }, first.at + aftermath, last.at)
+  const cleanups = state.all('cleared', { resource, node: last.node }, first.at + skew, last.at)
   const cleanup = cleanups.find(({ order }) => facts.some(one => one.order > order && one.kind !== 'failure-on-record'))
   const relapse = period.repair && !end ? lastingFailure(period, state) : undefined
   const isRedefined = (one: Fact) => one.resource === resource && isRedefinition(one)
@@ -199,7 +198,7 @@ function reasonsFor(main: Fact, first: Fact, [said, besides]: [Claim, Claim], st
   const warnings = state.all('agent-warning', { resource, host: node }, at - minute, at)
   const own = earlier ? meaning.replace('That means', `The result of the ${action} means`) : meaning
   const meant = meaning && claim(`${own} ${usual?.text ?? ''}`.trim(), main)
-  const reasons = [earlier && claim(earlier, first), meant, quoting('Before that, the agent warned', warnings)]
+  const reasons = [earlier && claim(earlier, first), meant, quoting('Before that, the agent warned', warnings), besides]
   return { reasons, usually: usual?.text, advice: [read] }
 }
 

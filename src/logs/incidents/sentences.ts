@@ -78,9 +78,9 @@ export function quoting(lead: string, facts: readonly Fact[], messageOf = (fact:
   return claim(`${lead} ${[...quoted].join(', then ')}.`, ...some.map(([, fact]) => fact))
 }
 
-/** Removes what differs between the copies of a message: the agent's own prefix, and the escapes of the CIB. */
+/** Removes what differs between the copies of a message: the agent's own prefix, and a full stop. */
 function normalised(message: string): string {
-  return message.replace(/^\w{3} +\d+ [\d:]{8} ERROR: |\.$/g, '').replaceAll('&quot;', '"')
+  return message.replace(/^\w{3} +\d+ [\d:]{8} ERROR: |\.$/g, '')
 }
 
 /** An agent passes on the output of a program that has tried several times as one message. */

@@ -78,6 +78,34 @@ test.each([
     /Over: +No: the cluster chose no other node for web\. No recognised/,
   ],
   [
+    'the escapes of XML are not part of a reason',
+    `00:00 pacemaker-schedulerd warning: Unexpected result (error: Couldn&apos;t bind) was recorded for start of web on beta at Jan  2 10:00:00 2026`,
+    /The agent said "Couldn't bind"/,
+  ],
+  [
+    "the reason of a timeout is not the agent's",
+    `00:00 pacemaker-schedulerd warning: Unexpected result (error: Resource agent did not complete within 3s) was recorded for start of web on beta at Jan  2 10:00:00 2026`,
+    /Pacemaker recorded "Resource agent did not complete within 3s"/,
+  ],
+  [
+    'a loss is the likely cause of a fencing by the controller if no fail count has risen',
+    `00:28 pacemaker-attrd notice: Node beta state is now lost
+     00:31 pacemaker-controld notice: Peer beta was terminated (reboot) by gamma on behalf of pacemaker-controld.7@gamma: OK`,
+    /Why: +Most likely because alpha lost contact with beta/,
+  ],
+  [
+    'a ban that has had its effect does not explain the stop after a later command',
+    `${diff('00:00', `++ /cib/configuration/constraints:  ${ban}`)}00:00 pacemaker-schedulerd notice: Actions: Move web ( gamma -> alpha )
+     ${diff('00:04', '++   <nvpair id="disk-meta_attributes-target-role" name="target-role" value="Stopped"/>')}00:04 pacemaker-schedulerd notice: Actions: Stop web ( alpha ) due to node availability`,
+    /Why: .*Before that, target-role of disk was set to Stopped/,
+  ],
+  [
+    'a fencing waits while no resource is managed',
+    `00:00 pacemaker-controld notice: Node beta state is now lost
+     00:01 pacemaker-schedulerd notice: No fencing will be done until there are resources to manage\n${fenced}`,
+    /The fencing had waited since 10:00:00, because no resource was managed/,
+  ],
+  [
     'a failback does not undo the end of a failover',
     `00:31 pacemaker-controld notice: Peer beta was terminated (reboot) by alpha on behalf of pacemaker-controld.7: OK
      ${result('00:31', 'promote')}00:35 pacemaker-controld notice: Node beta state is now member\n${result('00:37', 'demote')}`,

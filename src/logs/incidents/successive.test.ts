@@ -49,6 +49,30 @@ test.each([
     /Also: .*stop db on n2\. The reason: n2 is in standby\. \(/,
   ],
   [
+    'a timeout does not hide the reason of the next attempt',
+    [
+      `00:00 n1 start of db failed with 1 (error): start took longer than 8000 ms
+       00:01 n1 on n2, start of db failed with 1 (error): syntax error in line 12`,
+    ],
+    /Why: .*on n2 the agent said "syntax error in line 12"/,
+  ],
+  [
+    'a fencing waits for the end of maintenance-mode',
+    [
+      `00:00 n1 maintenance-mode is now on\n00:09 n1 n2 (node 2) has left\n00:50 n1 maintenance-mode is now off
+       00:50 n1 decided to fence n2: peer is no longer part of the cluster\n00:51 n1 n2 is fenced`,
+    ],
+    /^What: .*The fencing had waited since 10:00:09, because maintenance-mode was on/,
+  ],
+  [
+    'of two failures of one resource the later comes first',
+    [
+      `00:00 n2 on n1, start of db failed with 1 (error)\n00:01 n2 start of db done\n00:02 n2 the fail count of db on n1 was cleared
+       00:06 n2 on n1, start of db failed with 1 (error)\n00:07 n2 start of db done`,
+    ],
+    /^What: .*10:00:06/,
+  ],
+  [
     'a fencing keeps its first reason if the node is lost later',
     [
       `00:05 n1 on n3, monitor of db failed with 1 (error)\n00:05 n1 decided to fence n3: db failed there

@@ -165,7 +165,7 @@ function precedes(a: Fact, b: Fact): boolean {
 }
 
 /** Whether a node gave up at once what it had started or promoted. */
-function isUndone({ action, resource, node, host, at, order }: Fact, state: State): boolean {
+export function isUndone({ action, resource, node, host, at, order }: Fact, state: State): boolean {
   const results = state.all('operation-done', { resource, node, host }, at, at + skew)
   return results.some(
     one => one.order > order && (one.action === 'stop' || (one.action === 'demote' && action === 'promote')),

@@ -250,6 +250,7 @@ export const pacemaker: Wordings = {
       /(?:Cluster node|Remote node|Node) <node> is unclean(?:(?::| because) (?<reason>.*)| but cannot be fenced)/,
     ),
     line('unfenceable', /Node <node> is unclean!/),
+    line('unmanaged', /No fencing will be done until there are resources to manage/),
     line('no-fencing', /Resource start-up disabled since no (?:STONITH|fencing) resources/),
     line('corosync-lost', /Lost connection to Corosync|Exiting immediately after losing connection to cluster layer/),
     line('corosync-lost', /Local node was evicted from group|Receiving message body failed: \(2\) Library error/),
