@@ -80,11 +80,14 @@ async function mistakesInHistory(
   return [...mistakes.values()]
 }
 
-/** The last line of a host that has lost power may be of any age. An answer without a cause quotes the errors of a whole minute. */
+/**
+ * Returns the statements that must rest on one fault. The last line of a host that has lost power may be of any age. An answer may quote the
+ * errors and changed parameters of a whole minute, name a relapse, or say that its end may be that of a later fault.
+ */
 function statementsOf({ what, why, over }: Answer): Answer['what'] {
   const quoted = why.findIndex(({ text }) => text.startsWith('At about that time'))
   return [...what, ...(quoted < 0 ? why : why.slice(0, quoted)), ...over].filter(
-    ({ text }) => !/breaks off|may show an earlier recovery|^It failed again after a cleanup/.test(text),
+    ({ text }) => !/breaks off|may show an earlier recovery|^It failed again after a cleanup|a parameter of/.test(text),
   )
 }
 

@@ -27,12 +27,19 @@ function mayHaveEndedBefore({ last, end, repair }: Period, state: State): boolea
   const begun = state.all('operation-begun', { resource, node: end.node }, at, end.at).at(-1) ?? end
   const next = state.all(upheavals, {}, at + skew, begun.at).find(one => one.at > at + skew && one.order < end.order)
   if (!next && begun.at <= Math.min(at + longestWait, (repair?.at ?? Infinity) + skew)) return false
+  // After a cleanup, only its own node may log that a probe has found the resource running.
+  if (repair && repair.at < begun.at - skew && !state.reaches(last.node, repair.at)) return true
   // Pacemaker's DC and every node of Muster log all decisions.
   if (last.program === 'muster' || state.first(['planned', 'input-saved'], {}, at, at + skew))
     return state
       .all(['planned', 'operation-begun'], { resource }, at, end.at)
       .some(one => one.action !== 'Stop' && !hasLog(one, state) && one.at < begun.at - skew)
-  const nodes = new Set([last.node, ...state.all(['node-lost', 'node-joined']).map(({ node }) => node)])
+  return lacksLog(last, state)
+}
+
+/** Whether the log of some node is missing at the time of a failure. */
+function lacksLog({ node, at }: Fact, state: State): boolean {
+  const nodes = new Set([node, ...state.all(['node-lost', 'node-joined']).map(one => one.node)])
   return state.hosts < 2 || [...nodes].some(host => !state.reaches(host, at))
 }
 
@@ -40,12 +47,16 @@ function mayHaveEndedBefore({ last, end, repair }: Period, state: State): boolea
 export function interruptionsOf(period: Period, state: State): Interruptions {
   const { first, end } = period
   if (end?.kind !== 'operation-done') return { pending: [], resumed: [], isLate: false }
-  const isLate = mayHaveEndedBefore(period, state)
+  const isBackLate = mayHaveEndedBefore(period, state)
+  const loss = state.first('node-lost', {}, end.at + skew)?.at ?? Infinity
   const failed = new Set(state.current('operation', end.at, end.at - first.at).map(one => one.first.resource))
   const belongs = (one: Shortfall) =>
-    (one.resource === first.resource || !failed.has(one.resource)) && (one.end?.at ?? Infinity) >= end.at - second
-  const all = shortfallsFrom(changesIn(state, isLate ? end.at - skew : first.at, end.at), state, belongs)
+    one.first.at < loss &&
+    (one.resource === first.resource || !failed.has(one.resource)) &&
+    (one.end?.at ?? Infinity) >= end.at - second
+  const all = shortfallsFrom(changesIn(state, isBackLate ? end.at - skew : first.at, end.at), state, belongs)
   const owed = all.filter(one => belongs(one) && servesClients(one, state))
+  const isLate = isBackLate || (owed.some(one => one.end && one.end.at >= loss) && lacksLog(period.last, state))
   // Within a second, the lines of another host may be in any order.
   const isSequel = (one: Fact) =>
     (one.order > end.order || (one.at >= end.at && one.host !== end.host)) &&

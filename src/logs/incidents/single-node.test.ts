@@ -128,3 +128,19 @@ test('a later move from the chosen node shows that a resource was started there'
   )
   expect(text).toMatch(/Over: +Yes, as of 10:00:20: n2 was back/)
 })
+
+test.each([
+  [
+    'a promotion after the loss of a node does not date the recovery from an earlier failure',
+    `00:00 n1 on n2, monitor of db failed with 9 (promoted and failed)\n00:00 n1 decided to demote db:0 on n2\n00:01 n1 start of db done
+     00:20 n1 n2 (node 2) has left\n00:20 n1 decided to promote db:1 on n1\n00:21 n1 promote of db done`,
+  ],
+  [
+    'nor does a start after a cleanup, whose probe only the failed node logs',
+    `00:00 n1 on n2, monitor of db failed with 1 (error)\n00:02 n1 the fail count of db on n2 was cleared
+     00:20 n1 decided to move db from n2 to n1: n2 is lost\n00:21 n1 start of db done`,
+  ],
+])('%s', async (_, log) => {
+  const { answers } = await diagnosed([musterJournal(log)])
+  expect(answers.find(({ kind }) => kind === 'resource').text).toContain('may show an earlier recovery')
+})

@@ -91,7 +91,9 @@ function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): S
     const isNew = precedes(first, fact) || fact === first
     if (isDecision(fact)) {
       if (actionOf(fact) !== action || !(isNew || fact.kind === 'planned')) continue
-      if ((fact.action === 'Stop' && isInstance) || (chosen && showsResult(fact, chosen, state))) return undefined
+      const unseen = chosen && mayBeDone(chosen, fact, state) ? chosen : undefined
+      if ((fact.action === 'Stop' && isInstance) || (unseen && showsResult(fact, unseen))) return undefined
+      if (unseen && targetOf(fact) === targetOf(unseen)) continue
       chosen = /^(?:Stop|Demote)$/.test(fact.action ?? '') ? undefined : fact
       node = targetOf(fact)
     } else if (fact.kind === 'operation-done') {
@@ -105,14 +107,22 @@ function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): S
   return { ...shortfall, chosen }
 }
 
-/** Whether a decision takes a resource from the node that an earlier one had chosen, and whose log with the result is missing. */
-function showsResult(decision: Fact, chosen: Fact, state: State): boolean {
-  const { kind, action, resource, node, at } = decision
-  if (kind !== 'planned' || action === 'Promote' || node !== targetOf(chosen) || at <= chosen.at + skew) return false
-  // The scheduler repeats a decision until it is carried out.
-  const isRepeated = action === chosen.action && targetOf(decision) === node
-  const failures = state.all(['operation-failed', 'operation-timeout'], { resource, node }, chosen.at, at)
-  return !isRepeated && !hasLog(chosen, state) && failures.every(one => one.action === 'monitor')
+/** Whether a decision may have been carried out by the time of a later one, since its node's log is missing and nothing has failed. */
+function mayBeDone(chosen: Fact, { resource, at }: Fact, state: State): boolean {
+  if (at <= chosen.at + skew || hasLog(chosen, state)) return false
+  const failures = state.all(
+    ['operation-failed', 'operation-timeout'],
+    { resource, node: targetOf(chosen) },
+    chosen.at,
+    at,
+  )
+  return failures.every(({ action }) => action === 'monitor')
+}
+
+/** Whether a decision finds a resource on the node that an earlier one had chosen. The scheduler repeats one until it is carried out. */
+function showsResult({ kind, action, node, to = node }: Fact, chosen: Fact): boolean {
+  const isRepeated = action === chosen.action && to === node
+  return kind === 'planned' && action !== 'Promote' && node === targetOf(chosen) && !isRepeated
 }
 
 /** Whether a monitor or a status tells of the time after a decision. It may still show the resource where it was. */
