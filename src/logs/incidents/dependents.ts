@@ -24,7 +24,10 @@ const longestWait = 5 * minute
 function mayHaveEndedBefore({ last, end, repair }: Period, state: State): boolean {
   if (end?.kind !== 'operation-done') return false
   const { resource, at } = last
-  const begun = state.all('operation-begun', { resource, node: end.node }, at, end.at).at(-1) ?? end
+  const begun =
+    state
+      .all('operation-begun', { resource, node: end.node }, at, end.at)
+      .findLast(({ action }) => action === end.action) ?? end
   const next = state.all(upheavals, {}, at + skew, begun.at).find(one => one.at > at + skew && one.order < end.order)
   if (!next && begun.at <= Math.min(at + longestWait, (repair?.at ?? Infinity) + skew)) return false
   // After a cleanup, only its own node may log that a probe has found the resource running.

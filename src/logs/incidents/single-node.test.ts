@@ -136,6 +136,11 @@ test.each([
      00:20 n1 n2 (node 2) has left\n00:20 n1 decided to promote db:1 on n1\n00:21 n1 promote of db done`,
   ],
   [
+    'nor does a promotion after a cleanup, whatever was started with that',
+    `00:00 n1 on n2, promote of db failed with 1 (error)\n00:01 n1 the fail count of db on n2 was cleared
+     00:01 n1 decided to start db:1 on n1\n00:01 n1 start of db done\n00:20 n1 promote of db done`,
+  ],
+  [
     'nor does a start after a cleanup, whose probe only the failed node logs',
     `00:00 n1 on n2, monitor of db failed with 1 (error)\n00:02 n1 the fail count of db on n2 was cleared
      00:20 n1 decided to move db from n2 to n1: n2 is lost\n00:21 n1 start of db done`,
