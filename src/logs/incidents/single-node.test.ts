@@ -149,3 +149,20 @@ test.each([
   const { answers } = await diagnosed([musterJournal(log)])
   expect(answers.find(({ kind }) => kind === 'resource').text).toContain('may show an earlier recovery')
 })
+
+const calculated = (time, number) =>
+  `${time} pacemaker-schedulerd notice: Calculated transition ${number}, saving inputs in /var/lib/pacemaker/pengine/pe-input-${number}.bz2\n`
+
+test.each([
+  ['a move that was withdrawn does not prolong a recovery', calculated('00:01', 2), '10:00:02'],
+  ['a move that every transition repeats does, since its stop may be slow', '', '10:00:31'],
+])('%s', async (_, withdrawal, end) => {
+  const move = 'pacemaker-schedulerd notice: Actions: Move ip ( alpha -> beta )'
+  const text = await report(
+    journal(`00:00 pacemaker-controld notice: Result of monitor operation for web on alpha: error\n00:00 ${move}
+      ${calculated('00:00', 1)}${withdrawal}${result('00:02', 'start')}00:30 ${move}
+      00:30 pacemaker-controld notice: Initiating start operation ip_start_0 on beta
+      00:31 pacemaker-controld notice: Initiating monitor operation ip_monitor_1000 on beta`),
+  )
+  expect(text).toContain(`Yes, as of ${end}: web was started on alpha`)
+})
