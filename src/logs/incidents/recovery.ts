@@ -187,10 +187,12 @@ function signOfSurvival({ node, at }: Fact, starts: readonly Fact[], state: Stat
   return isMutual && (starts.length === 0 || starts.some(isKept)) ? last : undefined
 }
 
-/** Says what was started when a node had joined again. */
+/** Says what was started when a node had joined again, before the next failure. */
 export function resumptionAfter(back: Fact | undefined, state: State): Claim {
   const starts = back ? startsIn(shortfallsAfter({ ...back, kind: 'planned' }, [], state)) : []
-  return claim(`Then ${startedText(starts)}.`, ...starts)
+  const next = back && state.first(['operation-failed', 'operation-timeout', 'node-lost'], {}, back.at + skew)
+  const resumed = starts.filter(({ order }) => order < (next?.order ?? Infinity))
+  return claim(`Then ${startedText(resumed)}.`, ...resumed)
 }
 
 /** Finds the maintenance of the whole cluster, if that has begun before a fact and lasts. */

@@ -166,3 +166,13 @@ test.each([
   )
   expect(text).toContain(`Yes, as of ${end}: web was started on alpha`)
 })
+
+test('what a fenced node starts after a later failure is no part of its return', async () => {
+  const text = await report(
+    musterJournal(`00:00 n1 stop of db failed with 1 (error)\n00:00 n1 decided to fence n1: db failed there
+      00:10 n1 started for the 2nd time, on 10.0.0.1:5405\n00:12 n1 n1 (node 1) has joined\n00:12 n1 n2 (node 2) has joined
+      00:12 n1 decided to start db on n1\n00:12 n1 start of db done
+      00:17 n1 on n2, web does not run any more\n00:17 n1 decided to recover web from n2 to n1: it failed\n00:17 n1 start of web done`),
+  )
+  expect(text).toContain('Then db was started on n1.')
+})
