@@ -176,3 +176,13 @@ test('what a fenced node starts after a later failure is no part of its return',
   )
   expect(text).toContain('Then db was started on n1.')
 })
+
+test('a monitor that fails on the chosen node shows an earlier start there, even if its recovery fails', async () => {
+  const { answers } = await diagnosed([
+    musterJournal(`00:00 n1 decided to move db from n2 to n3: location cli-ban-db-on-n2, left by a move or ban command, bans it
+      00:30 n1 on n3, monitor of db failed with 1 (error)\n00:30 n1 decided to recover db on n3: it has failed
+      00:30 n1 on n3, start of db failed with 5 (not installed)`),
+  ])
+  const move = answers.find(({ what }) => what[0].text.includes('decided to move db'))
+  expect(move.over.map(({ text }) => text).join(' ')).not.toContain('not installed')
+})

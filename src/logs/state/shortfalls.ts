@@ -107,7 +107,7 @@ function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): S
   return { ...shortfall, chosen }
 }
 
-/** Whether a decision may have been carried out by the time of a later one, since its node's log is missing and nothing has failed. */
+/** Whether a decision may have been carried out by the time of a later one, since its node's log is missing and it has not failed. */
 function mayBeDone(chosen: Fact, { resource, at }: Fact, state: State): boolean {
   if (at <= chosen.at + skew || hasLog(chosen, state)) return false
   const failures = state.all(
@@ -116,7 +116,11 @@ function mayBeDone(chosen: Fact, { resource, at }: Fact, state: State): boolean 
     chosen.at,
     at,
   )
-  return failures.every(({ action }) => action === 'monitor')
+  // A monitor that fails later shows that the resource has run, whatever fails after it.
+  const [first] = failures
+  return (
+    failures.every(({ action }) => action === 'monitor') || (first?.action === 'monitor' && first.at > chosen.at + skew)
+  )
 }
 
 /** Whether a decision finds a resource on the node that an earlier one had chosen. The scheduler repeats one until it is carried out. */
