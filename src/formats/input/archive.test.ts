@@ -222,3 +222,8 @@ test('a gzipped log on disk has the same limit', async () => {
   await expect(read()).rejects.toThrow(ratioGap)
   expect(bytes).toBeGreaterThan(0)
 })
+
+test('a status under the name that the manual suggests is read from an archive', () => {
+  const names = ['case/status.txt', 'case/pcs_status.txt', 'proc/1/status', 'case/raid_status.txt']
+  expect(names.map(supportKind)).toEqual(['status', 'status', undefined, undefined])
+})

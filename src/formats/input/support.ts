@@ -18,7 +18,7 @@ const kinds: readonly (readonly [SupportKind, RegExp])[] = [
   ],
   [
     'status',
-    /^(?:crm_mon(?:\.txt|_-1.*)|pcs_(?:quorum_)?status(?:_--full)?|crm_status|pvecm_status|corosync-quorumtool_-s|corosync-cfgtool_-s)$/,
+    /^(?:crm_mon(?:\.txt|_-1.*)|(?:(?:pcs|crm|muster)[_-])?status\.txt|pcs_(?:quorum_)?status(?:_--full)?|crm_status|pvecm_status|corosync-quorumtool_-s|corosync-cfgtool_-s)$/,
   ],
   ['cib', /^cib\.xml(?:\.live)?$/],
   ['corosync', /^corosync\.conf$/],

@@ -110,7 +110,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
   warning: e => `${daemon(e)} on ${e.host} logged "${e.reason}"`,
   running: e =>
     e.program === 'status'
-      ? `the status shows ${e.resource} on ${e.node}`
+      ? `the status shows ${e.resource}${e.value ? ' promoted' : ''} on ${e.node}`
       : `a monitor found ${e.resource} running on ${e.node}`,
   'not-running': e => `the status shows ${e.resource} as ${e.reason}`,
   cleared: e =>

@@ -35,7 +35,7 @@ export function answerOf(incident: Incident, state: State): Answer {
   const [head] = path
   const { aspect } = head.period
   const root = path.at(-1) ?? head
-  const effect = effectOf(incident)
+  const effect = effectOf(incident, state)
   const suspect = severity === 'fault' || /^(?:shutdown|token)$/.test(aspect) ? possibleCause(path, state) : undefined
   const causes = explained(supported(state, [...whyOf(path), suspect]), aspect === 'fencing' ? effect : head.event)
   // A guess gives way to what the logs have at that time.
@@ -118,7 +118,7 @@ function missingCause({ period, event: { from } }: Account): Claim {
 }
 
 /** Names the gravest effect of an incident, unless the answer says already how the resources were recovered. */
-function effectOf({ path: [{ period: own, onset, end, meaning }], parts }: Incident): Claim | undefined {
+function effectOf({ path: [{ period: own, onset, end, meaning }], parts }: Incident, state: State): Claim | undefined {
   if (own.aspect === 'overlap' || (own.aspect === 'operation' && own.end) || (own.aspect === 'membership' && end))
     return undefined
   const isFencing = own.aspect === 'fencing'
@@ -131,15 +131,29 @@ function effectOf({ path: [{ period: own, onset, end, meaning }], parts }: Incid
   const told = new Set(meaning.flatMap(({ from }) => from))
   const effects = parts.filter(
     ({ period, event }) =>
-      isNew(period.first) && !period.facts.some(one => told.has(one)) && !event.from.some(isOfFenceDevice),
+      isNew(period.first) &&
+      !period.facts.some(one => told.has(one)) &&
+      !event.from.some(one => isOfFenceDevice(one) || isRedirected(one, state)),
   )
   // One instance of a clone matters less to clients.
   const weight = ({ event }: Account) => Number(!event.from[0]?.instance)
   const [effect] = notable.flatMap(one =>
     effects.filter(({ period }) => period.aspect === one).sort((a, b) => weight(b) - weight(a)),
   )
-  const isLast = effect && [...told].every(({ at }) => at <= effect.period.first.at + skew)
+  const isLast = effect && [...told].every(one => !mayFollow(one, effect.event.from[0] ?? effect.period.first))
   return effect && { ...effect.event, text: `${isLast ? 'Then' : 'Meanwhile'} ${effect.event.text}.` }
+}
+
+/** Whether a move was replaced at once by a start on another node, as after a second failure. */
+function isRedirected({ to, resource, instance, at, order }: Fact, state: State): boolean {
+  const starts = to && !instance ? state.all('operation-begun', { resource }, at, at + skew) : []
+  const last = starts.findLast(one => one.action === 'start' && one.order > order)
+  return last !== undefined && last.node !== to
+}
+
+/** The lines of different hosts are in order only if their times are far enough apart. */
+function mayFollow(one: Fact, other: Fact): boolean {
+  return one.host === other.host ? one.order > other.order : one.at > other.at + skew
 }
 
 /** Gives the reasons of each step of a path, and then its cause. Only the first cause is called one; earlier events just precede it. */

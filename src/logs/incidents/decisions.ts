@@ -65,7 +65,7 @@ export const planAccount: Narrator = (period, state) => {
     // When a whole cluster stops, its first decisions move resources to nodes whose request has yet to arrive.
     ...(stopping.length > 1 && stopping.includes(plan.to ?? plan.node) && { severity: 'note' }),
     ...(hasFailed && { severity: 'fault' }),
-    ...(isReplaced(period, state) && { severity: 'note' }),
+    ...((isReplaced(period, state) || (end && facts.every(one => isReshuffle(one, state)))) && { severity: 'note' }),
     reasons: [
       why && `The scheduler's reason: ${why}.`,
       claim(`Its reason for ${disabled?.resource}: ${disabled?.why}.`, disabled),
@@ -107,6 +107,13 @@ function isWithdrawn({ to, resource, at }: Fact, { facts }: Period, state: State
     last.action === 'Stop' &&
     !state.first(['operation-failed', 'operation-timeout', 'node-shutdown'], {}, at, last.at)
   )
+}
+
+/** Whether an instance moves while another starts in its place, so that the clone only gains a node. */
+function isReshuffle({ instance, action, resource, node, at }: Fact, state: State): boolean {
+  const starts =
+    instance && action === 'Move' ? state.all('operation-begun', { resource, node }, at, at + reaction) : []
+  return starts.some(one => one.action === 'start')
 }
 
 /** Whether the scheduler decided again before any of the restarts had begun, and none followed. */

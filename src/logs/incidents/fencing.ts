@@ -1,7 +1,7 @@
 import { meaningOfFencingReason, peerIsGone } from '../../formats/meanings/reasons.ts'
 import { duration } from '../duration.ts'
 import { describe } from '../facts/describe.ts'
-import { type Fact, followsForCertain, minute, second, skew, upAgain } from '../facts/fact.ts'
+import { type Fact, followsForCertain, isOfFenceDevice, minute, second, skew, upAgain } from '../facts/fact.ts'
 import { blamedIn } from '../facts/records.ts'
 import { pacemaker } from '../facts/wordings/pacemaker.ts'
 import { type Claim, supports } from '../state/claims.ts'
@@ -11,7 +11,7 @@ import type { Draft, Narrator } from './account.ts'
 import { commandsFor, isOfProxmox, testDevice } from './commands.ts'
 import { maintenanceDuring, recoveryOf, resumptionAfter } from './recovery.ts'
 import { missedReset } from './resets.ts'
-import { claim, open, say, sentence, timed, unended, unless } from './sentences.ts'
+import { claim, namesIn, open, say, sentence, timed, unended, unless } from './sentences.ts'
 
 const findRequester = 'Find out who or what made the request: see the shell history or the audit log of each node.'
 const addDelay = 'Unless one node has a fencing delay (`pcmk_delay_base`), both may be fenced.'
@@ -173,6 +173,10 @@ function afterFailure(period: Period, state: State): Draft {
   const held = !failure && !back && !factOf(period, 'fence-requested') && maintenanceDuring(first, state)
   const isHeld = held && held.from.length > 0
   const mayBeFiltered = pacemaker.programs.test(first.program) && !notice && !failure && !isHeld
+  const waiting = state
+    .all('planned', { node }, first.at, last.at)
+    .filter(one => !one.instance && !isOfFenceDevice(one))
+  const named = waiting.length > 0 ? ` (${namesIn(waiting, 'resource', 4)})` : ''
   const listDevices = `Check that a device is enabled for the exact name ${node}: see ${commandsFor(failure ?? first, state).devices(node)}, pcmk_host_list and pcmk_host_map.`
   return {
     event: claim(`${node} was to be fenced${failure ? `, but ${describe(failure)}` : ''}`, failure ?? period.main),
@@ -193,7 +197,12 @@ function afterFailure(period: Period, state: State): Draft {
         say`But ${offline}: if it is newer than the logs, recovery no longer waits for that.`,
         held,
         isLast && claim(`The log of ${node} ends there, as it does after a successful one.`, last),
-        isAwaited && claim('Its resources are not recovered until it is fenced, or confirmed to be off.', last),
+        isAwaited &&
+          claim(
+            `Its resources${named} are not recovered until it is fenced, or confirmed to be off.`,
+            last,
+            waiting[0],
+          ),
       ],
       !beaten && back?.program !== 'status' && resumptionAfter(back, state),
     ],

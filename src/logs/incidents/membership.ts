@@ -82,7 +82,10 @@ function ownFate(loss: Fact, onset: Fact, since: number, state: State): Fate {
   const all = state.all('any', { host: node }, onset.at - 60 * minute)
   const lines = all.filter(({ kind }) => kind !== 'error' && kind !== 'node-id' && kind !== 'agent-type')
   const isBoot = (one: Fact) => /^(?:boot|zeros)$/.test(one.kind) && upAgain(one) > since
-  const isStart = (one: Fact) => one.kind === 'started' && one.at > Math.max(since, onset.at - 10 * second)
+  // pacemaker.log lacks the start of corosync.
+  const isStart = (one: Fact) =>
+    (one.kind === 'started' || (one.kind === 'daemon-started' && one.name === 'Pacemaker')) &&
+    one.at > Math.max(since, onset.at - 10 * second)
   const restart = lines.find(one => isBoot(one) || isStart(one))
   const before = restart ? lines.slice(0, lines.indexOf(restart)) : lines
   const recent = before.filter(one => one.at > since && one.at > onset.at - minute / 4 && one.at < at + minute / 2)

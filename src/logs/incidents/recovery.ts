@@ -56,9 +56,9 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const seen = starts.length > 0 ? owed.flatMap(({ end }) => (end?.kind === 'running' ? end : [])) : []
   const latest = [...starts, ...seen].sort((a, b) => a.order - b.order).at(-1)
   const end =
-    pending.length + shown.length + down.length + abandoned.length > 0 || stopped || mayRunTwice
+    pending.length + down.length + abandoned.length > 0 || stopped || mayRunTwice
       ? undefined
-      : (latest ?? back)
+      : (shown[0] ?? latest ?? back)
   const returned = back?.program === 'status' ? `the status shows ${absent} online` : `${absent} was back`
   const targets = listed([...new Set(pending.map(targetOf))])
   const awaited = [...new Set(pending.map(({ action = '' }) => (/^promote$/i.test(action) ? 'promotion' : 'start')))]
@@ -66,8 +66,8 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const away = `No recognised line shows ${absent} joining after that.`
   const outcome: Recovery['outcome'] = [
     claim(`${end ? overSince(end.at < since.at ? since : end, since) : 'In part:'} ${startedText(starts)}.`, ...starts),
-    end?.kind === 'running' && say`Then ${end}.`,
-    { ...say`${shown[0]}.`, from: shown },
+    end?.kind === 'running' && end !== shown[0] && say`Then ${end}.`,
+    { ...(end && starts.length === 0 ? say`${overSince(end, since)} ${shown[0]}.` : say`${shown[0]}.`), from: shown },
     say`${starts.length > 0 ? 'But' : 'No:'} ${stopped}.`,
     !stopped &&
       claim(
@@ -125,7 +125,8 @@ function shortfallsAfter(since: Fact, plans: readonly Fact[], state: State, back
     // An instance on the node that was left recovers nothing.
     (since.kind === 'planned' || targetOf(end ?? chosen ?? first) !== since.node) &&
     // A resource that was stopped before may be disabled, or run on a node whose log is missing.
-    (first.at >= since.at - skew || (end ? end.at < until : chosen?.kind === 'planned' && hasLog(chosen, state)))
+    (first.at >= since.at - skew ||
+      (end ? end.at < until && end.program !== 'status' : chosen?.kind === 'planned' && hasLog(chosen, state)))
   const begunBy = Math.min(since.at + (plans.length > 0 ? skew : minute), (back?.at ?? Infinity) + skew)
   const near = changesIn(state, since.at - minute, begunBy)
   const others = shortfallsFrom(near, state, belongs).filter(one => belongs(one) && servesClients(one, state))

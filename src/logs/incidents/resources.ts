@@ -54,8 +54,9 @@ export const operationAccount: Narrator = (period, state, general) => {
     one => one.resource !== resource && one.action !== 'Recover' && !isOfFenceDevice(one),
   )
   const isLoop = period.relapses > 1 && !period.repair && bans.length === 0
-  // Every node logs each rise of a fail count, but not the recovery in between.
-  const counted = facts.filter(one => one.program.endsWith('attrd') && one.host === last.host && one.node === last.node)
+  // Every node logs each rise of a fail count, or in Muster each failure, but not the recovery in between.
+  const isCount = ({ program }: Fact) => program.endsWith('attrd') || (program === 'muster' && recoveries.length > 0)
+  const counted = facts.filter(one => isCount(one) && one.host === last.host && one.node === last.node)
   const hasRecurred =
     (period.relapses > 0 || counted.length > 1) &&
     last.at > first.at + skew &&
@@ -85,7 +86,7 @@ export const operationAccount: Narrator = (period, state, general) => {
       isRecalled && 'Pacemaker repeats such a record until a cleanup, so it may be an old failure.',
       [
         (isLoop || hasRecurred) &&
-          recoveries.length <= period.relapses &&
+          recoveries.length <= Math.max(period.relapses, counted.length - 1) &&
           claim(
             `It failed again after its ${period.relapses > 1 || counted.length > 2 ? 'recoveries, last' : 'recovery,'}${timed('at', last)}.`,
             last,
@@ -208,8 +209,11 @@ function outcomeOf(period: Period, main: Fact, ended: Claim | undefined, state: 
   const { resource } = first
   const shown = stillStopped(period, state)
   const done = state.all('operation-done', { resource }, first.at, last.at + skew)
-  const promoted = distinctBy(done, ({ node }) => node).find(one => one.action === 'promote' && one.node !== main.node)
-  const other = promoted ?? (main.action !== 'promote' && state.first('running', { resource, program: 'status' }))
+  const wasPromoted = period.facts.some(({ action }) => action === 'promote' || action === 'demote')
+  const roles = wasPromoted ? state.all('running', { resource, program: 'status' }).filter(({ value }) => value) : []
+  const promotions = distinctBy(done, ({ node }) => node).filter(({ action }) => action === 'promote')
+  const promoted = [...promotions, ...roles].find(({ node }) => node !== main.node)
+  const other = promoted ?? state.first('running', { resource, program: 'status' })
   const partly = say`In part: ${promoted}. No recognised line shows it running on ${last.node} again.`
   const again = `${resource} ${{ promote: 'promoted again', migration: 'migrated', stop: 'recovered' }[last.action ?? ''] ?? `running again${state.clones.has(resource) ? ` on ${last.node}` : ''}`}`
   const awaited = last.action === 'probe' ? `a cleanup, until which ${resource} may be kept off ${last.node}` : again
@@ -340,7 +344,11 @@ function failureOf(reports: readonly Fact[]): Claim {
     all.flatMap(({ kind, reason, node }) => (kind === 'operation-timeout' || reason ? node : [])),
   )
   const earliest = all.find(({ node }) => withResult.has(node)) ?? all[0]
-  const best = all.filter(({ node }) => node === earliest?.node).reduce((a, b) => (weight(b) > weight(a) ? b : a))
+  const own = all.filter(({ node }) => node === earliest?.node)
+  // A later failure on that node may have another result.
+  const known = own.find(({ kind, reason }) => kind !== 'failure-on-record' && (kind === 'operation-timeout' || reason))
+  const relapse = own.find(({ kind, at }) => kind !== 'failure-on-record' && at > (known?.at ?? Infinity) + skew)
+  const best = own.filter(({ at }) => at < (relapse?.at ?? Infinity)).reduce((a, b) => (weight(b) > weight(a) ? b : a))
   const others = distinctBy(all, ({ node }) => node).filter(({ node }) => node !== best.node)
   const also = others.length > 0 ? ` (and failed on ${nodeList(others.map(({ node }) => node))} too)` : ''
   return claim(describe(resultOf(best)) + also, best, ...others)

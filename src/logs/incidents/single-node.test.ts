@@ -186,3 +186,62 @@ test('a monitor that fails on the chosen node shows an earlier start there, even
   const move = answers.find(({ what }) => what[0].text.includes('decided to move db'))
   expect(move.over.map(({ text }) => text).join(' ')).not.toContain('not installed')
 })
+
+test('the first of two failures is told with its own result', async () => {
+  const text = await report(
+    musterJournal(`00:00 n1 on n2, monitor of ip failed with 1 (error)\n00:00 n1 decided to recover ip on n2: it has failed
+      00:14 n1 on n2, ip does not run any more\n00:14 n1 decided to recover ip on n2: it has failed`),
+  )
+  expect(text).toContain(
+    '10:00:00  The monitor of ip on n2 failed with "error". It failed again after its recovery, at 10:00:14.',
+  )
+})
+
+test('a move that a second failure has replaced is not told as an effect', async () => {
+  const text = await report(
+    musterJournal(`00:00 n1 on n2, db does not run any more\n00:00 n1 decided to promote db:0 on n1
+      00:00 n1 decided to move ip from n2 to n1: colocation c keeps it with db-clone, which is promoted on n1
+      00:00 n1 promote of db failed with 1 (error)\n00:00 n1 decided to promote db:1 on n3\n00:00 n1 decided to start ip on n3`),
+  )
+  expect(text).toMatch(/^What: .* The cluster decided to promote db on n3\. \(/)
+})
+
+test('a decision before the last failure is not told as its sequel', async () => {
+  const text = await report(
+    musterJournal(`00:00 n1 start of web failed with 1 (error)\n00:00 n1 web has reached its migration threshold on n1
+      00:00 n1 decided to move fs from n1 to n2: it follows web\n00:00 n1 on n2, start of web failed with 1 (error)
+      00:00 n1 web has reached its migration threshold on n2`),
+  )
+  expect(text).toContain('Meanwhile the cluster decided to move fs')
+})
+
+test('a fencing that has failed names the resources that wait', async () => {
+  const text = await report(
+    journal(lost.replace('40', '30') + fenced.replace(/was terminated(.*)OK/, 'was not terminated$1Error')),
+  )
+  expect(text).toContain('Its resources (web) are not recovered until it is fenced')
+})
+
+test('an instance that moves while another takes its place is no incident', async () => {
+  const move = `00:00 pacemaker-schedulerd notice: Actions: Move db:1 ( alpha -> beta )
+    00:00 pacemaker-controld notice: Initiating start operation db_start_0 on beta
+    00:01 pacemaker-controld notice: Initiating monitor operation db_monitor_1000 on beta\n`
+  const replaced = '00:01 pacemaker-controld notice: Initiating start operation db_start_0 locally on alpha\n'
+  const done = result('00:01', 'start').replace('web', 'db')
+  expect(await report(journal(move))).toContain('The cluster decided to move db')
+  expect(await report(journal(move + replaced + done))).toContain('nothing wrong')
+})
+
+test('a syslog shows that no resource was managed at last', async () => {
+  const unmanaged = '00:10 pacemaker-schedulerd notice: No fencing will be done until there are resources to manage\n'
+  expect(await report(journal(result('00:00', 'start') + unmanaged))).toContain('No resource was managed at 10:00:10')
+  expect(await report(journal(unmanaged + result('00:20', 'start')))).not.toContain('No resource was managed')
+})
+
+test('the start of Pacemaker after a power loss is no sign that the host kept running', async () => {
+  const victim = journal(`${result('00:20', 'start')}00:46 pacemakerd notice: Starting Pacemaker 2.1.5
+    00:47 pacemaker-controld notice: Node alpha state is now member`)
+    .replaceAll(' alpha pace', ' beta pace')
+    .replace('on alpha', 'on beta')
+  expect(await report(journal(lost), victim)).toContain('The log of beta breaks off before that')
+})

@@ -10,7 +10,7 @@ import type { Claim, Passage } from '../state/claims.ts'
 import type { Outage } from '../state/outages.ts'
 import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
-import { claim, clockOf, namesIn, open, quoting, say } from './sentences.ts'
+import { claim, clockOf, namesIn, open, quoting, say, timed } from './sentences.ts'
 
 function dated(fact: Fact): Claim {
   return fact.told.time ? say`At ${clockOf(fact.told.time)} ${fact}.` : say`${fact}.`
@@ -26,12 +26,20 @@ export function lastState(state: State): Passage {
     state.all(['quorum-gained', 'quorum-lost', 'inquorate']).findLast(({ program }) => program !== 'status'),
     latest('operation-done', 'ticket-granted', 'unfenced') ?? latest('running'),
   ].flatMap(one => (one && one.program !== 'status' ? one : []))
+  // At the level notice, only this line shows maintenance-mode. A cluster without resources has it too.
+  const result = latest('operation-done')
+  const unmanaged = result && state.all('unmanaged').findLast(({ order }) => order > result.order)
   const switchedOff = state.periods('switched-off').slice(-3)
   return [
     claim(`The status shows ${nodeList(online.map(({ node }) => node))} online.`, ...online),
     claim(`${online.length > 0 ? 'It' : 'The status'} shows ${namesIn(running, 'resource', 4)} running.`, ...running),
     ...logged.sort((a, b) => a.order - b.order).map(dated),
     ...switchedOff.map(period => ({ ...dated(period.first), lasting: period })),
+    switchedOff.length === 0 &&
+      claim(
+        `No resource was managed${timed('at', unmanaged)}, as in maintenance-mode. No recognised line shows until when.`,
+        unmanaged,
+      ),
   ]
 }
 
