@@ -128,7 +128,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
     `${operation(e)} failed${e.reason ? ` with "${e.reason}"` : optional(' with code ', e.value)}`,
   'operation-timeout': e => `${operation(e)} timed out${optional(' after ', spanOf(e))}`,
   'failure-on-record': e =>
-    `${operation(e)} had failed${optional(' at ', e.when?.includes(/\d\d:\d\d:\d\d/.exec(e.told.time ?? '')?.[0] ?? '?') ? '' : e.when?.replace(/(?<=:\d\d) \d{4}$/, ''))}${optional(' with "', e.reason, '"')}${optional(' (fail count ', e.count, ')')}`,
+    `${operation(e)} had failed${recordedTime(e)}${optional(' with "', e.reason, '"')}${optional(' (fail count ', e.count, ')')}`,
   'failure-counted': e => `${e.resource} has a fail count${optional(' of ', e.count)} on ${e.node}`,
   'failure-noted': e => `${operation(e)} has a failure on record`,
   'operation-done': e =>
@@ -213,7 +213,7 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
         : e.resource
           ? `a parameter of ${e.resource} was changed`
           : 'the configuration was changed',
-  'input-saved': e => `the scheduler saved its input as ${e.name}`,
+  'input-saved': e => (e.name ? `the scheduler saved its input as ${e.name}` : 'the scheduler calculated a transition'),
   'contact-lost': e => `${e.host} lost the token`,
   stalled: e =>
     `${daemon(e)} on ${e.node} was not scheduled${e.program === 'muster' ? ', or was busy,' : ''} for ${spanOf(e)}`,
@@ -297,4 +297,11 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
 /** Returns the words that introduce the messages of an agent, or of the unit that stands for it. */
 export function leadOfMessage(fact: Fact | undefined): string {
   return fact?.unit ? `The log of its unit ${fact.unit} has` : 'The agent said'
+}
+
+/** Returns the time in a record, unless the line has the same. It is the beginning of the operation, which matters for a timeout. */
+function recordedTime({ when, told, reason, why }: Fact): string {
+  if (when?.includes(/\d\d:\d\d:\d\d/.exec(told.time ?? '')?.[0] ?? '?')) return ''
+  const isTimeout = /did not complete|timed? ?out/i.test(`${reason} ${why}`)
+  return optional(isTimeout ? ' after its beginning at ' : ' at ', when?.replace(/(?<=:\d\d) \d{4}$/, ''))
 }

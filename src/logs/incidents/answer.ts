@@ -75,7 +75,10 @@ function adviceOf({ path, severity }: Incident, ofMessage: Claim | undefined): C
     from[0] !== ofMessage?.from[0] || period.aspect === 'operation' || from[0]?.explanation?.general
   const all = [ofMessage ? [ofMessage] : [], ...advisers.filter(addsToMessage).map(one => one.advice)]
   const given = all.filter(some => some.length > 0)
-  return given.flatMap(some => (given.length > 1 ? some.slice(0, 1) : some)).slice(0, mostAdvice)
+  // The advice on a message says already what to read.
+  const leadOf = (some: readonly Claim[]) =>
+    (ofMessage && aspect === 'operation' && some.find(one => !one.open)) || some.slice(0, 1)
+  return given.flatMap(some => (given.length > 1 ? leadOf(some) : some)).slice(0, mostAdvice)
 }
 
 /**

@@ -46,13 +46,13 @@ function lacksLog({ node, at }: Fact, state: State): boolean {
   return state.hosts < 2 || [...nodes].some(host => !state.reaches(host, at))
 }
 
-/** Whether a transition lacked a move that was decided before and after it. The resource then stayed where it ran. */
-function isWithdrawnMove({ action, resource, node, at, order }: Fact, state: State): boolean {
-  if (action !== 'Move') return false
+/** Whether a transition lacked a move or restart, and a later one found the resource where it had been. It then ran throughout. */
+function isWithdrawn({ action, resource, node, at, order }: Fact, state: State): boolean {
+  if (action !== 'Move' && action !== 'Restart') return false
   const next = state.all('planned', { resource }, at).find(one => one.order > order)
-  if (next?.action !== 'Move' || next.node !== node) return false
+  if (next?.node !== node || !/^(?:Move|Restart|Stop)$/.test(next.action ?? '')) return false
   const between = state.all('input-saved', {}, at, next.at).filter(one => one.order > order && one.order < next.order)
-  // The first is the transition of the move itself.
+  // The first is the transition of that decision itself.
   return between.length > 1 && !state.first('operation-done', { resource }, at, next.at - second)
 }
 
@@ -66,10 +66,11 @@ export function interruptionsOf(period: Period, state: State): Interruptions {
   const belongs = (one: Shortfall) =>
     one.first.at < loss &&
     (one.resource === first.resource || !failed.has(one.resource)) &&
-    (one.end?.at ?? Infinity) >= end.at - second
+    (one.end?.at ?? Infinity) >= end.at - second &&
+    !isWithdrawn(one.first, state)
   const changes = changesIn(state, isBackLate ? end.at - skew : first.at, end.at)
   const all = shortfallsFrom(
-    changes.filter(one => !isWithdrawnMove(one, state)),
+    changes.filter(one => !isWithdrawn(one, state)),
     state,
     belongs,
   )

@@ -28,3 +28,32 @@ test.each([
   const [answer] = await answersTo(journal(own), journal(peer).replaceAll('alpha', 'beta'))
   expect(answer).toMatch(expected)
 })
+
+const lostQuorum = `00:20 pacemaker-controld notice: Node beta state is now lost\n00:20 pacemaker-controld warning: Quorum lost\n`
+const resultOn = (time, action, node) =>
+  `${time} pacemaker-controld notice: Result of ${action} operation for ip on ${node}: ok\n`
+
+test('a resource that had moved to the lost node is stranded, even if its stop is sorted last', async () => {
+  const [answer] = await answersTo(
+    journal(
+      resultOn('00:00', 'start', 'gamma') +
+        resultOn('00:10', 'start', 'beta') +
+        resultOn('00:10', 'stop', 'gamma') +
+        lostQuorum,
+    ),
+  )
+  expect(answer).toContain('a recovery of ip, which ran on beta')
+})
+
+test('the return of quorum names what was started again', async () => {
+  const back = `00:40 pacemaker-controld notice: Quorum acquired\n${resultOn('00:42', 'start', 'alpha')}`
+  const [answer] = await answersTo(journal(lostQuorum + resultOn('00:21', 'stop', 'alpha') + back))
+  expect(answer).toContain('alpha gained quorum. Then ip was started on alpha.')
+})
+
+test('a resource that had left the lost node is not', async () => {
+  const moved = resultOn('00:00', 'start', 'beta') + resultOn('00:10', 'start', 'gamma')
+  const [answer] = await answersTo(journal(moved + lostQuorum))
+  expect(answer).toContain('lost quorum')
+  expect(answer).not.toContain('which ran on beta')
+})

@@ -6,7 +6,7 @@ import { factOf, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { commandsFor, ofProxmox } from './commands.ts'
-import { strandedOn, takeoverAfter } from './recovery.ts'
+import { resumptionAfter, strandedOn, takeoverAfter } from './recovery.ts'
 import { claim, lasting, say, timed } from './sentences.ts'
 
 /** Pacemaker respawns these on a node that keeps running. */
@@ -55,6 +55,7 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
       outcome: [
         ...outcome,
         takeoverAfter(period, state),
+        end?.program !== 'status' && resumptionAfter(end, state),
         cause?.aspect === 'membership' && strandedOn(cause.first.node, period, state),
       ],
       // The other stacks log what they stop, unless it ran on the lost nodes.

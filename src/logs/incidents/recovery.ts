@@ -158,14 +158,14 @@ export function lackingIn(shortfalls: readonly Shortfall[]): string {
   return byAction.map(([action, some]) => `${names(some)} ${action === 'start' ? 'running' : 'promoted'}`).join(', or ')
 }
 
-/** Returns the last start and the last promotion of each resource on each node, in order. */
+/** Returns the first start and the first promotion of each resource on each node, in order. A later one may be of another event. */
 export function startsIn(shortfalls: readonly Shortfall[]): Fact[] {
   const ends = shortfalls.flatMap(({ end }) => (end?.kind === 'operation-done' ? end : []))
-  const latest = distinctBy(
+  const earliest = distinctBy(
     ends.sort((a, b) => b.order - a.order),
     one => `${one.resource} ${one.action} ${one.node}`,
   )
-  return latest.reverse()
+  return earliest.sort((a, b) => a.order - b.order)
 }
 
 /** Finds the failures and verdicts that have held up a start or promotion, unless it was then tried again or on another node. */
@@ -188,7 +188,7 @@ function signOfSurvival({ node, at }: Fact, starts: readonly Fact[], state: Stat
   return isMutual && (starts.length === 0 || starts.some(isKept)) ? last : undefined
 }
 
-/** Says what was started when a node had joined again, before the next failure. */
+/** Says what was started when a node had joined again or quorum had returned, before the next failure. */
 export function resumptionAfter(back: Fact | undefined, state: State): Claim {
   const starts = back ? startsIn(shortfallsAfter({ ...back, kind: 'planned' }, [], state)) : []
   const next = back && state.first(['operation-failed', 'operation-timeout', 'node-lost'], {}, back.at + skew)
@@ -216,18 +216,18 @@ export function takeoverAfter({ node, first: { at }, end }: Period, state: State
 
 /** Names the resources whose last logged result is their start on a lost node, while a loss of quorum lasts. */
 export function strandedOn(node: string, period: Period, state: State): Claim {
-  const results = distinctBy(state.all(['operation-done', 'running']).reverse(), ({ resource }) => resource)
+  // Within a second, the stop on the previous node may be sorted behind the start.
+  const changes = state.all(['operation-done', 'running']).filter(one => one.node === node || one.action !== 'stop')
+  const results = distinctBy(changes, ({ resource }) => resource)
   const [since] = state.all(endsAll, { node }).slice(-1)
-  const stranded = results
-    .filter(
-      one =>
-        one.node === node &&
-        one.action !== 'stop' &&
-        one.order > (since?.order ?? -1) &&
-        !state.clones.has(one.resource) &&
-        !isOfFenceDevice(one),
-    )
-    .reverse()
+  const stranded = results.filter(
+    one =>
+      one.node === node &&
+      one.action !== 'stop' &&
+      one.order > (since?.order ?? -1) &&
+      !state.clones.has(one.resource) &&
+      !isOfFenceDevice(one),
+  )
   const text = `No recognised line shows a recovery of ${namesIn(stranded, 'resource', mostNamed)}, which ran on ${node}.`
   return { ...open(text, ...stranded), lasting: period }
 }

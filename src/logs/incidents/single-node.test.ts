@@ -245,3 +245,30 @@ test('the start of Pacemaker after a power loss is no sign that the host kept ru
     .replace('on alpha', 'on beta')
   expect(await report(journal(lost), victim)).toContain('The log of beta breaks off before that')
 })
+
+test('a restart that was withdrawn after a cleanup does not prolong a recovery until the next move', async () => {
+  const text = await report(
+    journal(`00:00 pacemaker-controld notice: Result of monitor operation for web on alpha: error
+      00:02 pacemaker-schedulerd notice: Actions: Restart ip ( alpha ) due to required web start
+      00:02 pacemaker-schedulerd notice: Calculated transition 1\n00:02 pacemaker-schedulerd notice: Calculated transition 2
+      ${result('00:02', 'start')}00:30 pacemaker-schedulerd notice: Actions: Move ip ( alpha -> beta )
+      00:30 pacemaker-controld notice: Initiating start operation ip_start_0 on beta
+      00:31 pacemaker-controld notice: Initiating monitor operation ip_monitor_1000 on beta`),
+  )
+  expect(text).toContain('Yes, as of 10:00:02: web was started on alpha.')
+})
+
+const timedOut =
+  '00:03 pacemaker-schedulerd warning: Unexpected result (error: Resource agent did not complete within 3s) was recorded for start of web on beta at Jan 2 10:00:00 2026'
+
+test('the time in the record of a timeout is its beginning', async () => {
+  expect(await report(journal(timedOut))).toContain('had failed after its beginning at Jan 2 10:00:00')
+})
+
+test('a start that has timed out needs a cleanup, whatever there is to read', async () => {
+  const text = await report(
+    journal(`00:03 pacemaker-controld error: Result of start operation for web on alpha: Timed Out after 3s (Resource agent did not complete within 3s)
+      00:03 pacemaker-execd warning: web_start_0[9] timed out after 3000ms`),
+  )
+  expect(text).toMatch(/Do: .*crm_resource --cleanup -r web/)
+})

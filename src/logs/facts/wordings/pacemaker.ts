@@ -189,6 +189,7 @@ export const pacemaker: Wordings = {
       /(?:Actions: |\* )?(?<action>Stop|Recover|Restart|Promote|Demote) +<instance>\s+\( *(?:\w+ -> \w+ +|[A-Z][a-z]+ +)?<node> *\)(?: +due to (?<reason>.*))?/,
     ),
     line('input-saved', /Calculated [Tt]ransition \d+.*[ /](?<name>pe-\w+-\d+\.bz2)/),
+    line('input-saved', /Calculated transition (?<count>\d+)(?: \(with \w+\))?$/),
     line(
       'attribute',
       /Setting (?<name>standby|[\w-]*ping[\w-]*|ethmonitor-[\w.-]+|maintenance|#health[\w-]*|master-[\w.-]+)\[<node>\](?: in \S+)?: \S+ -> (?<value>\S+)/,
@@ -335,7 +336,10 @@ export const pacemaker: Wordings = {
       value: 'the section `quorum` of corosync.conf, with `muster check`',
     }),
     // Warnings and errors that come with every start, or that only repeat another line.
-    line(undefined, /Connection to \S+ IPC failed|Could not get executable for PID \d+: No such file/),
+    line(
+      undefined,
+      /Connection to (?:\S+ IPC failed|stonith-ng closed)|Could not get executable for PID \d+: No such file/,
+    ),
     line(undefined, /Continuing but NOT using CIB from .*: No such file or directory/),
     line(undefined, /Calculated [Tt]ransition|Transition \d+ \(Complete|Could not sync CIB from .*Update was older/),
     line(
