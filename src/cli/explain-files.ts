@@ -47,7 +47,13 @@ export function explainFiles(given: readonly string[], options: ExplainOptions):
       return code
     }
     const collected = files.filter(isFolder).flatMap(collectedIn)
-    const refused = await conformSupport([...files, ...collected], explainAll, ['log', 'status', 'corosync', 'cib'])
+    const refused = await conformSupport([...files, ...collected], explainAll, [
+      'log',
+      'status',
+      'possible-status',
+      'corosync',
+      'cib',
+    ])
     return code ?? refused
   })
 }

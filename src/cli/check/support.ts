@@ -10,13 +10,15 @@ import { reportStatus } from './status.ts'
 
 const limits = { ofFile: 4 * 2 ** 20, files: 64 }
 
+const checkedKinds: readonly (SupportKind | undefined)[] = ['status', 'cib', 'corosync', 'sbd']
+
 /** Reports the status outputs in support archives, then passes one configuration file of each kind to `check`. */
 export async function checkSupport(
   given: readonly string[],
   quiet: boolean,
   check: (files: readonly string[]) => Promise<number>,
 ): Promise<number> {
-  const { files, gaps } = await contentsOf(given, name => (supportKind(name) ?? 'log') !== 'log')
+  const { files, gaps } = await contentsOf(given, name => checkedKinds.includes(supportKind(name)))
   const problems = [...gaps]
   const of = (kind: SupportKind) => files.filter(one => supportKind(one) === kind)
   const textsOf = (kind: SupportKind) =>

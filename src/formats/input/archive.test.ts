@@ -225,5 +225,5 @@ test('a gzipped log on disk has the same limit', async () => {
 
 test('a status under the name that the manual suggests is read from an archive', () => {
   const names = ['case/status.txt', 'case/pcs_status.txt', 'proc/1/status', 'case/raid_status.txt']
-  expect(names.map(supportKind)).toEqual(['status', 'status', undefined, undefined])
+  expect(names.map(supportKind)).toEqual(['possible-status', 'possible-status', undefined, undefined])
 })

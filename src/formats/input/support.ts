@@ -2,7 +2,7 @@ import { type Dirent, existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 
 /** The kinds of file that Muster reads from a crm_report, `crm report` or sosreport. */
-export type SupportKind = 'log' | 'status' | 'cib' | 'corosync' | 'sbd'
+export type SupportKind = 'log' | 'status' | 'possible-status' | 'cib' | 'corosync' | 'sbd'
 
 const rotated = String.raw`(?:[.-]\d[\d-]*)?(?:\.(?:gz|bz2|xz|zstd?|lz4))?`
 /** The node name with which operators often prefix the logs that they collect. */
@@ -18,8 +18,10 @@ const kinds: readonly (readonly [SupportKind, RegExp])[] = [
   ],
   [
     'status',
-    /^(?:crm_mon(?:\.txt|_-1.*)|(?:(?:pcs|crm|muster)[_-])?status\.txt|pcs_(?:quorum_)?status(?:_--full)?|crm_status|pvecm_status|corosync-quorumtool_-s|corosync-cfgtool_-s)$/,
+    /^(?:crm_mon(?:\.txt|_-1.*)|pcs_(?:quorum_)?status(?:_--full)?|crm_status|pvecm_status|corosync-quorumtool_-s|corosync-cfgtool_-s)$/,
   ],
+  // Any program may have written a file of this name, so it bears on no verdict.
+  ['possible-status', /^(?:(?:pcs|crm|muster)[_-])?status\.txt$/],
   ['cib', /^cib\.xml(?:\.live)?$/],
   ['corosync', /^corosync\.conf$/],
   ['sbd', /^sbd$/],
