@@ -1,4 +1,4 @@
-import { type Fact, isOfFenceDevice, skew } from '../facts/fact.ts'
+import { type Fact, followsForCertain, isOfFenceDevice, skew } from '../facts/fact.ts'
 import { type Checked, type Claim, check, supported } from '../state/claims.ts'
 import type { State } from '../state/state.ts'
 import type { Account, Severity } from './account.ts'
@@ -143,7 +143,7 @@ function effectOf({ path: [{ period: own, onset, end, meaning }], parts }: Incid
   const [effect] = notable.flatMap(one =>
     effects.filter(({ period }) => period.aspect === one).sort((a, b) => weight(b) - weight(a)),
   )
-  const isLast = effect && [...told].every(one => !mayFollow(one, effect.event.from[0] ?? effect.period.first))
+  const isLast = effect && [...told].every(one => !followsForCertain(one, effect.event.from[0] ?? effect.period.first))
   return effect && { ...effect.event, text: `${isLast ? 'Then' : 'Meanwhile'} ${effect.event.text}.` }
 }
 
@@ -152,11 +152,6 @@ function isRedirected({ to, resource, instance, at, order }: Fact, state: State)
   const starts = to && !instance ? state.all('operation-begun', { resource }, at, at + skew) : []
   const last = starts.findLast(one => one.action === 'start' && one.order > order)
   return last !== undefined && last.node !== to
-}
-
-/** The lines of different hosts are in order only if their times are far enough apart. */
-function mayFollow(one: Fact, other: Fact): boolean {
-  return one.host === other.host ? one.order > other.order : one.at > other.at + skew
 }
 
 /** Gives the reasons of each step of a path, and then its cause. Only the first cause is called one; earlier events just precede it. */

@@ -28,7 +28,9 @@ export function chainOf({ path, parts, severity }: Incident, context: readonly F
   const own = path.map(({ period, evidence, event, end }) => {
     // Several daemons report one failure, and the event cites the most informative line.
     const facts = period.aspect === 'operation' ? event.from : period.facts
-    return [...facts, ...evidence, end].filter(one => one !== undefined)
+    const all = [...facts, ...evidence, end].filter(one => one !== undefined)
+    // A transition is of interest only for the file that has its input.
+    return all.filter(({ kind, name }) => kind !== 'input-saved' || name !== undefined)
   })
   const effects = parts.flatMap(({ period }) => (ofEffects.test(period.aspect) ? period.facts : []))
   const guessedFrom = path.findIndex(({ stated }) => !stated) + 1

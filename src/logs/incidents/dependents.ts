@@ -46,16 +46,6 @@ function lacksLog({ node, at }: Fact, state: State): boolean {
   return state.hosts < 2 || [...nodes].some(host => !state.reaches(host, at))
 }
 
-/** Whether a transition lacked a move or restart, and a later one found the resource where it had been. It then ran throughout. */
-function isWithdrawn({ action, resource, node, at, order }: Fact, state: State): boolean {
-  if (action !== 'Move' && action !== 'Restart') return false
-  const next = state.all('planned', { resource }, at).find(one => one.order > order)
-  if (next?.node !== node || !/^(?:Move|Restart|Stop)$/.test(next.action ?? '')) return false
-  const between = state.all('input-saved', {}, at, next.at).filter(one => one.order > order && one.order < next.order)
-  // The first is the transition of that decision itself.
-  return between.length > 1 && !state.first('operation-done', { resource }, at, next.at - second)
-}
-
 /** Takes the shortfalls between a failure and its end, since only the DC logs which resources depend on the failed one. */
 export function interruptionsOf(period: Period, state: State): Interruptions {
   const { first, end } = period
@@ -66,14 +56,8 @@ export function interruptionsOf(period: Period, state: State): Interruptions {
   const belongs = (one: Shortfall) =>
     one.first.at < loss &&
     (one.resource === first.resource || !failed.has(one.resource)) &&
-    (one.end?.at ?? Infinity) >= end.at - second &&
-    !isWithdrawn(one.first, state)
-  const changes = changesIn(state, isBackLate ? end.at - skew : first.at, end.at)
-  const all = shortfallsFrom(
-    changes.filter(one => !isWithdrawn(one, state)),
-    state,
-    belongs,
-  )
+    (one.end?.at ?? Infinity) >= end.at - second
+  const all = shortfallsFrom(changesIn(state, isBackLate ? end.at - skew : first.at, end.at), state, belongs)
   const owed = all.filter(one => belongs(one) && servesClients(one, state))
   const isLate = isBackLate || (owed.some(one => one.end && one.end.at >= loss) && lacksLog(period.last, state))
   // Within a second, the lines of another host may be in any order.

@@ -272,3 +272,20 @@ test('a start that has timed out needs a cleanup, whatever there is to read', as
   )
   expect(text).toMatch(/Do: .*crm_resource --cleanup -r web/)
 })
+
+test('a transition without a saved input is not listed among the events', async () => {
+  const text = await report(journal(`${fenced}00:30 pacemaker-schedulerd notice: Calculated transition 4`))
+  expect(text).toContain('beta was fenced')
+  expect(text).not.toContain('calculated a transition')
+})
+
+test('a failover is not dated by a later move of a resource whose first move was withdrawn', async () => {
+  const move = 'pacemaker-schedulerd notice: Actions: Move ip ( alpha -> gamma )'
+  const text = await report(
+    journal(`${fenced.replace('Stop       web     (  beta )', 'Move web ( beta -> alpha )')}00:31 ${move}
+      ${calculated('00:31', 1)}${calculated('00:32', 2)}${result('00:32', 'start')}01:30 ${move}
+      01:30 pacemaker-controld notice: Initiating start operation ip_start_0 on gamma
+      01:31 pacemaker-controld notice: Initiating monitor operation ip_monitor_1000 on gamma`),
+  )
+  expect(text).toContain('Yes, as of 10:00:32: web was started on alpha.')
+})

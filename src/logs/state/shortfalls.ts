@@ -74,7 +74,7 @@ function followed(first: Fact, state: State, until: number): Shortfall | undefin
   const planned = plan && shortfallOf(plan, state)
   if (plan && !(planned?.end && precedes(planned.end, first))) return planned
   const later = sequelsOf(first, state, until)
-  if (isWithdrawn(first, later, state)) return undefined
+  if (isWithdrawn(first, later, state) || isDropped(first, state)) return undefined
   const found = resolved({ resource, action, first, chosen: undefined, end: undefined }, later, state)
   const isRestarting = found?.chosen?.action === 'Restart' && !found.end && state.clones.has(resource)
   const elsewhere = isRestarting ? startElsewhere(first, later) : undefined
@@ -140,6 +140,16 @@ function isWithdrawn(plan: Fact, later: readonly Fact[], state: State): boolean 
   if (!/^(?:Restart|Recover)$/.test(plan.action ?? '') || plan.to || !hasLog(plan, state)) return false
   const isStep = ({ kind, action }: Fact) => action === 'start' || (action === 'stop' && kind === 'operation-done')
   return !later.some(one => one.to || (one.node === plan.node && isStep(one)))
+}
+
+/** Whether a transition lacked a move or restart, and a later one found the resource where it had been. It then ran throughout. */
+function isDropped({ action, resource, node, at, order }: Fact, state: State): boolean {
+  if (action !== 'Move' && action !== 'Restart') return false
+  const next = state.all('planned', { resource }, at).find(one => one.order > order)
+  if (next?.node !== node || !/^(?:Move|Restart|Stop)$/.test(next.action ?? '')) return false
+  const between = state.all('input-saved', {}, at, next.at).filter(one => one.order > order && one.order < next.order)
+  // The first is the transition of that decision itself.
+  return between.length > 1 && !state.first('operation-done', { resource }, at, next.at - second)
 }
 
 /** Finds the start of an instance on a node that had none, which is how the scheduler moves one that it has stopped already. */

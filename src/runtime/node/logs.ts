@@ -23,8 +23,10 @@ export function decisionLog(log: Log): Listener {
       const lines = decisionLines(signal)
       const counts = failCountsIn(work)
       const recurred = [...counts].flatMap(([key, subject]) => (counted.has(key) ? [] : [subject]))
-      const isOfRecurrence = (line: string): boolean =>
-        recurred.some(names => names.every(name => line.split(/[ ,:]/).includes(name)))
+      const isOfRecurrence = (line: string): boolean => {
+        const words = new Set(line.split(/[ ,:]/))
+        return recurred.some(names => names.every(name => words.has(name)))
+      }
       counted = counts
       // The rest of an interrupted transition is planned again, and is not logged twice.
       for (const line of lines)
