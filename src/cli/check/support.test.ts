@@ -4,11 +4,10 @@ import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { checkSupport } from './support.ts'
 
-test("another program's status.txt in a report does not change the verdict", async () => {
+test("another program's status.txt in a report is nothing to check", async () => {
   const report = mkdtempSync(path.join(tmpdir(), 'muster-report-'))
   onTestFinished(() => rmSync(report, { recursive: true }))
   mkdirSync(path.join(report, 'backup'))
-  writeFileSync(path.join(report, 'corosync.conf'), 'totem {\n  version: 2\n}\n')
   writeFileSync(path.join(report, 'backup/status.txt'), 'job 17: OK\n')
-  expect(await checkSupport([report], true, async () => 0)).toBe(0)
+  expect(await checkSupport([report], true, async () => 0)).toBe(4)
 })
