@@ -3758,7 +3758,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'c80291b2941f0bf68ca05d84efefa756624b115cffe14959ab9024e05aab57de',
+  hash: 'd7866097e69a31fddb0afee2aec4919a3e5a04045e3db8d4b7e67682614af105',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '052d9da7d45c266f34d718d0dd2b7f1c1b4e5aa5ea9f122a15e45df30568d8b9',
+  hash: '1bc3d3b23063f7d3584f194a973d5c625e18cbec24366c788b44b514798fc5b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

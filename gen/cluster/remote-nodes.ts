@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '5bf50d5e42fcb1f5a65fe6575f620fcda1b04407e5fd8d0a8c8cd75eca1250fc',
+  hash: 'dbc4162d1bf4e1a4869df783aa28bcbac4740e7c1bd1e7d3c950f8612176fcb3',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '1cd41ad6d5e3b85ce9e3f3ada29c47df70ecaaa048567fb10cabce021fe0c7a2',
+  hash: 'deeb8f6ba6484d6adfa572e737caf6cf619dab31417394bde861f2fbe7d874d6',
   config: settings.fields,
   phases: [],
   state: rules.state,

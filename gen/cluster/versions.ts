@@ -78,7 +78,7 @@ const Foreign$ = maker<Foreign>('version')
 const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 
 /** Increment this whenever the messages or the decisions derived from them change. */
-export const protocolVersion: number = 8
+export const protocolVersion: number = 9
 
 /** From this version on, a recovery waits for a resource with the opposite ticket constraint. */
 export const oppositesProtocol: number = 5
@@ -269,7 +269,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '296c51dfa0363a277ba6d3012984ee9c4369f7de487e41bccf07e5c45c1e4660',
+  hash: 'd3c72ea97efd36cc135359a65c5994b83cd0871b4629892d8231f1f36bc6a53d',
   config: settings.fields,
   phases: [],
   state: rules.state,

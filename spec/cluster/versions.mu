@@ -12,7 +12,7 @@
 use totem/types: Deliver, Multicast, Regular, SyncDone
 
 /// Increment this whenever the messages or the decisions derived from them change.
-const protocolVersion: int = 8
+const protocolVersion: int = 9
 /// From this version on, a recovery waits for a resource with the opposite ticket constraint.
 const oppositesProtocol: int = 5
 /// From this version on, a partial transition does not repeat its notifications while it waits for fencing.

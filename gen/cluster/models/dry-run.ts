@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '9bfce83cd2fa580b4cfa4f901967e31d256660fcdf9bed3a036a061bb73476f5',
+  hash: '62dba57d97a070720abbbda13c97f66587842cea11696672d79c07e1e6c58db1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'a606b98e7108408d8f2d11cc7927a1db6c1eff4001a12308ebf49ec295411703',
+  hash: '0c70d1ef2b3ea37fc1ef671aab60d2b1de5ae3d2307531b6fb5e65be9d1956a9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '12aec2692147364ae928529abf409ef3060948f0a0906a5e65035810225dc8da',
+  hash: '6715aff3a8c9dcbbbbd7608cb0780aaeb9d6917a5104789f97870df18ce348a3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '5ab96a0d37a459c7c6a3b371c7618fdf4401553ef33a3986119f9e76b15ee81c',
+  hash: '14e35db0f225bb76e8326b800f3c31f1693670f6397e192fda946bd4dcdedc04',
   config: settings.fields,
   phases: [],
   state: rules.state,

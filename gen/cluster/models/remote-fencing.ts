@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '0bc4aa108ecf961342554508941281384b1c6c5c30a8d53a89844ac531652f0e',
+  hash: 'e4691b161673cc34252a13b5f10ee3e574661e1656d59a78c7f18c9cfdcb9358',
   config: settings.fields,
   phases: [],
   state: rules.state,

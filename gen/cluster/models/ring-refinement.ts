@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '9e49569ad5ccfc642ddd680dd16408a15a4f9b9efc49a096ff88ed37a87de6c3',
+  hash: 'c7c97471d6307266cfa41836dd63920d62dd945917b8f99b9e80141646153cfc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'bfa2b916f8026104a29ebda17d6abac3347a2cff4c831cbaff6b9e46e8fa4413',
+  hash: '5fbf027342037ff82a8041520b9b1d7ad769523330136f7a441de4dd73bec56c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '4598c2d4e7c6e66adfde87a9d6d3b90cb2f51c8e450a85cb45c97c58c737e2e2',
+  hash: 'f7360b1f9a692525a6c7e69f4db663fea597eb3c23ff86cd2abcc6d94e103f5f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '4d42e8cb9d17c6dcbec8cf1b44424449c16d47b171f0ea397290bd0cdea5a63e',
+  hash: 'cd11c02724ec360b3b03df0c232768e6465b254ccba042a52ba029bc61e5856a',
   config: settings.fields,
   phases: [],
   state: rules.state,

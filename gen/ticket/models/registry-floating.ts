@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '19bb8c9c0eae24124162e3d6b70bae4276581d0045ea833416187a527de7eeca',
+  hash: '8c61db2c9d5099c34eefab397ca0a3622e5f6f3b3801f907bd62a2c34a287247',
   config: settings.fields,
   phases: [],
   state: rules.state,
