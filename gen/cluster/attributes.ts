@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '9ab2860fbd490cc044acc9d38f89c9877dc096156d0ef79f661584c03971d3af',
+  hash: '067bcf611a5e7dcdaaa9880564684c4d228f439929165b3f56660267ba195718',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -172,6 +172,8 @@ import {
   ShutdownEscalatedShape,
   type ShutdownLock,
   ShutdownLockShape,
+  type StateSetAside,
+  StateSetAsideShape,
   type Synchronized,
   SynchronizedShape,
   type TicketStopped,
@@ -207,6 +209,7 @@ import {
 import {
   type NodelistShared,
   NodelistSharedShape,
+  type Roster,
   type RosterIs,
   RosterIsShape,
   type ShareNodelist,
@@ -323,6 +326,7 @@ import {
   backOffProtocol,
   demotedProbeProtocol,
   fencedOppositeProtocol,
+  identityProtocol,
   keepsPromotedProtocol,
   membersFirstProtocol,
   notifiesOnceProtocol,
@@ -830,6 +834,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Transitional', () => x => onTransitional(x))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
+    .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
     .with('AllKnowSatellites', () => x => onAllKnowSatellites(x))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('enough', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
@@ -913,13 +918,13 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:194 */
 function onInherited(x: ControllerWork, { probes }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(224, probes)
+  state.inherited = x.wrote(225, probes)
 }
 
 /** spec/cluster/controller.mu:195 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(225, alter(state.replica, { cluster }))
+  state.replica = x.wrote(226, alter(state.replica, { cluster }))
 }
 
 /**
@@ -929,15 +934,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(226, emptySet<NodeId>())
+  state.members = x.wrote(227, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:26 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(227, installed)
-  state.members = x.wrote(228, all)
+  state.ring = x.wrote(228, installed)
+  state.members = x.wrote(229, all)
 }
 
 /**
@@ -948,7 +953,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    229,
+    230,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -956,34 +961,42 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(230, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(231, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
 
 /** spec/cluster/controller/status-exchange.mu:48 */
+function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
+  const { state } = x
+  if (x.asked(232, !established)) {
+    state.seen = x.wrote(233, emptyMap<NodeId, number>())
+  }
+}
+
+/** spec/cluster/controller/status-exchange.mu:52 */
 function onAllKnowSatellites(x: ControllerWork): void {
   sendStatusReport(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:99 */
+/** spec/cluster/controller/status-exchange.mu:103 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(231, now !== state.quorate)) return x.refuse(231) // the value is unchanged
-  state.quorate = x.wrote(232, now)
-  if (x.asked(233, has(keysOf(state.reports), self))) {
+  if (!x.asked(234, now !== state.quorate)) return x.refuse(234) // the value is unchanged
+  state.quorate = x.wrote(235, now)
+  if (x.asked(236, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:159 */
+/** spec/cluster/controller/status-exchange.mu:163 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    234,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:160:18'),
-  )) return x.refuse(234)
+    237,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:164:18'),
+  )) return x.refuse(237)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -996,12 +1009,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(235, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(236, put(state.reports, from2, report))
-        if (x.asked(237, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(238, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(239, put(state.reports, from2, report))
+        if (x.asked(240, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(238, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(241, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1009,23 +1022,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(239, same(theirs2, state.ring))) {
-        state.carried = x.wrote(240, put(state.carried, from2, carryover))
+      if (x.asked(242, same(theirs2, state.ring))) {
+        state.carried = x.wrote(243, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs3, resources } = msg
-      if (x.asked(241, same(theirs3, state.ring))) {
-        state.doubts = x.wrote(242, union(state.doubts, resources))
+      if (x.asked(244, same(theirs3, state.ring))) {
+        state.doubts = x.wrote(245, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(243, has(keysOf(state.reports), from2))) {
+      if (x.asked(246, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          244,
+          247,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '209:53'), { quorate: now })),
         )
         break matched
@@ -1033,9 +1046,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(245, has(keysOf(state.reports), from2))) {
+      if (x.asked(248, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          246,
+          249,
           put(
             state.reports,
             from2,
@@ -1049,9 +1062,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(247, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(250, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          248,
+          251,
           put(
             state.reports,
             from2,
@@ -1068,23 +1081,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(249, from2 === self)) {
-          state.fenced = x.wrote(250, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(252, from2 === self)) {
+          state.fenced = x.wrote(253, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs4, node: node2 } = msg
-      if (x.asked(251, same(theirs4, state.ring))) {
+      if (x.asked(254, same(theirs4, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs5, fencer } = msg
-      if (x.asked(252, same(theirs5, state.ring))) {
-        if (x.asked(253, fencer === self)) {
+      if (x.asked(255, same(theirs5, state.ring))) {
+        if (x.asked(256, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1092,7 +1105,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(254, has(keysOf(state.reports), from2))) {
+      if (x.asked(257, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1123,21 +1136,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(255, done2)) {
+      if (x.asked(258, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(256, done3)) {
+      if (x.asked(259, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(257, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(258, true)
+      if (x.asked(260, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(261, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1149,9 +1162,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(259, has(keysOf(state.reports), from2))) {
+      if (x.asked(262, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          260,
+          263,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '241:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1160,15 +1173,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(261, same(theirs, state.ring))) {
+      if (x.asked(264, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(262, same(theirs2, state.ring))) {
-        if (x.asked(263, fencer === self)) {
+      if (x.asked(265, same(theirs2, state.ring))) {
+        if (x.asked(266, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1176,7 +1189,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(264, has(keysOf(state.reports), from2))) {
+      if (x.asked(267, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
@@ -1184,13 +1197,13 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        265,
+        268,
         size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2) || isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        266,
+        269,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1199,18 +1212,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(267, same(theirs3, state.ring))) {
+      if (x.asked(270, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'PromotionDue') {
-      state.partial = x.wrote(268, true)
+      state.partial = x.wrote(271, true)
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(269, false)
-      state.fresh = x.wrote(270, false)
+      state.waits = x.wrote(272, false)
+      state.fresh = x.wrote(273, false)
       break matched
     }
     {
@@ -1229,12 +1242,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    271,
+    274,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(271)
-  state.own = x.wrote(272, afterResult(x, state.own, job, ending))
+  )) return x.refuse(274)
+  state.own = x.wrote(275, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1244,32 +1257,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(273, done2 && action !== 'on')) {
-    state.fenced = x.wrote(274, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(276, done2 && action !== 'on')) {
+    state.fenced = x.wrote(277, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(275, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(278, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(276, has(state.rebooting, node) && has(state.members, node))) return x.refuse(276)
+  if (!x.asked(279, has(state.rebooting, node) && has(state.members, node))) return x.refuse(279)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(277, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(280, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(278, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(281, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1279,7 +1292,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(279, size(state.members) !== 0 && self === min(state.members, '279:36'))) return x.refuse(279)
+  if (!x.asked(282, size(state.members) !== 0 && self === min(state.members, '279:36'))) return x.refuse(282)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1288,7 +1301,7 @@ function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller/requests.mu:17 */
+/** spec/cluster/controller/requests.mu:18 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1303,25 +1316,25 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(280, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(283, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:23:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:24:9'),
         )
         break matched
       }
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(281, !has(online(x), node2))) {
+      if (x.asked(284, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(282, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(285, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2)
         break matched
       }
@@ -1341,47 +1354,47 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(283, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(286, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:78 */
+/** spec/cluster/controller/requests.mu:79 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(284, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(287, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    285,
+    288,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(286, state.phase === 'Acting')) {
+  if (x.asked(289, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:84 */
+/** spec/cluster/controller/requests.mu:85 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(287, !same(written, state.attributes))) return x.refuse(287) // nothing has changed
+  if (!x.asked(290, !same(written, state.attributes))) return x.refuse(290) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(288, written)
+  state.attributes = x.wrote(291, written)
   // the first transition on this ring will use them
-  if (!x.asked(289, state.phase === 'Acting')) return x.refuse(289)
+  if (!x.asked(292, state.phase === 'Acting')) return x.refuse(292)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(290, completing)
+  state.restarting = x.wrote(293, completing)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/requests.mu:98 */
+/** spec/cluster/controller/requests.mu:99 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   awaitTime(x, cluster.cib)
   reconfigure(x, cluster, changed)
@@ -1396,7 +1409,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    291,
+    294,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1417,9 +1430,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(292, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(295, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(293, true)
+  state.held = x.wrote(296, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1430,10 +1443,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(294, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(294)
+  if (!x.asked(297, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(297)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    295,
+    298,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1449,7 +1462,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      296,
+      299,
       hostOf(
         valueAt(
           state.steps,
@@ -1462,7 +1475,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(297, true)
+  state.held = x.wrote(300, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1473,11 +1486,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    298,
+    301,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    299,
+    302,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1501,19 +1514,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(300, state.held || !same(without2, state.unheard))) return x.refuse(300)
-  if (x.asked(301, !same(without2, state.unheard))) {
+  if (!x.asked(303, state.held || !same(without2, state.unheard))) return x.refuse(303)
+  if (x.asked(304, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(302, false)
-  state.unheard = x.wrote(303, without2)
+  state.held = x.wrote(305, false)
+  state.unheard = x.wrote(306, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(304, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(304) // the request is not a shutdown
+  if (!x.asked(307, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(307) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1526,7 +1539,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(305, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(308, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1539,7 +1552,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(306, id === shutdownBarrierId)) return x.refuse(306) // the answer is for the runtime
+  if (!x.asked(309, id === shutdownBarrierId)) return x.refuse(309) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1547,7 +1560,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:71 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(307, state.phase === 'Acting')) {
+  if (x.asked(310, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1556,12 +1569,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(308, state.phase === 'Acting' && self === senior(x))) return x.refuse(308)
+  if (!x.asked(311, state.phase === 'Acting' && self === senior(x))) return x.refuse(311)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    309,
+    312,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1569,15 +1582,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )) {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
-  if (x.asked(310, isExpiryDue(x, reading.utc))) {
+  if (x.asked(313, isExpiryDue(x, reading.utc))) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    311,
+    314,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(311)
+  )) return x.refuse(314)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1609,14 +1622,14 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
   // a new ring gets a transition anyway
-  if (!x.asked(312, state.phase === 'Acting' && state.ringProtocol >= backOffProtocol)) return x.refuse(312)
+  if (!x.asked(315, state.phase === 'Acting' && state.ringProtocol >= backOffProtocol)) return x.refuse(315)
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/transition.mu:36 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.ringProtocol = x.wrote(313, protocol)
+  state.ringProtocol = x.wrote(316, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:32 */
@@ -1632,7 +1645,7 @@ function suspend(x: ControllerWork): void {
 /**
  * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
  * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
- * (spec/cluster/controller/status-exchange.mu:52)
+ * (spec/cluster/controller/status-exchange.mu:56)
  */
 function sendStatusReport(x: ControllerWork): void {
   const { state } = x
@@ -1655,8 +1668,8 @@ function sendStatusReport(x: ControllerWork): void {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:59:48')),
-              'spec/cluster/controller/status-exchange.mu:59:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:63:48')),
+              'spec/cluster/controller/status-exchange.mu:63:7',
             ),
           }),
         }),
@@ -1667,11 +1680,11 @@ function sendStatusReport(x: ControllerWork): void {
   const cib = state.replica.cluster.cib
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:66:13').peer !== null
+      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:70:13').peer !== null
     ).map(
       ([n2, h2]) => [
         n2,
-        absenceOf(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:64:20'), get(state.asOf, n2) ?? 0),
+        absenceOf(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:68:20'), get(state.asOf, n2) ?? 0),
       ] as const
     ),
   )
@@ -1702,7 +1715,7 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:89)
+ * (spec/cluster/controller/status-exchange.mu:93)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
@@ -1717,7 +1730,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:106)
+ * (spec/cluster/controller/status-exchange.mu:110)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
@@ -1726,17 +1739,17 @@ function buildStatus(x: ControllerWork): void {
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
     if (x.asked(15, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:111:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:111:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:115:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:115:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:112:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:116:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:112:9',
+          'spec/cluster/controller/status-exchange.mu:116:9',
         ),
       })
     } else {
@@ -1747,7 +1760,7 @@ function buildStatus(x: ControllerWork): void {
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:114:20',
+            'spec/cluster/controller/status-exchange.mu:118:20',
           ),
         ),
       )
@@ -1756,15 +1769,15 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:116:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:120:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:117:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:121:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:118:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:122:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:115:9',
+          'spec/cluster/controller/status-exchange.mu:119:9',
         ),
       })
     }
@@ -1773,13 +1786,13 @@ function buildStatus(x: ControllerWork): void {
   state.doubted = x.wrote(18, state.doubts)
   state.doubts = x.wrote(19, emptySet<string>())
   cib = alter(cib, {
-    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:125:16'),
+    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:129:16'),
   })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:127:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:131:51'),
     ),
   })
   state.replica = x.wrote(
@@ -1806,7 +1819,7 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:151)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:155)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
@@ -2070,7 +2083,7 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:39)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:40)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
   const { state } = x
@@ -2083,13 +2096,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:44:30'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:45:30'),
     action,
   ), { delay: 0, barred: unusable })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:48 */
+/** spec/cluster/controller/requests.mu:49 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
@@ -2110,7 +2123,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:62)
+ * (spec/cluster/controller/requests.mu:63)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -2121,7 +2134,7 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:72)
+ * (spec/cluster/controller/requests.mu:73)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -2137,7 +2150,7 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
- * (spec/cluster/controller/requests.mu:104)
+ * (spec/cluster/controller/requests.mu:105)
  */
 function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<string>): void {
   const { state } = x
@@ -2148,7 +2161,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:112:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -2156,9 +2169,9 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:114:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:114:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -2178,7 +2191,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
 
 /**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:123)
+ * (spec/cluster/controller/requests.mu:124)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
@@ -2191,7 +2204,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:132)
+ * (spec/cluster/controller/requests.mu:143)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2205,21 +2218,25 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     tickets: before2.cib.tickets,
   })
   for (const [n, h] of pairs(given2.hosts)) {
-    if (x.asked(69, has(keysOf(before2.hosts), n))) {
+    if (x.asked(
+      69,
+      has(keysOf(before2.hosts), n) &&
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:154:58').name),
+    )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:144:36'),
-        'spec/cluster/controller/requests.mu:144:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:155:36'),
+        'spec/cluster/controller/requests.mu:155:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:146:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:157:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:145:9',
+          'spec/cluster/controller/requests.mu:156:9',
         ),
       })
     } else if (x.asked(70, has(keysOf(state.reports), n))) {
@@ -2228,10 +2245,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:150:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:150:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:161:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:161:48').own,
           ),
-          'spec/cluster/controller/requests.mu:150:9',
+          'spec/cluster/controller/requests.mu:161:9',
         ),
       })
     }
@@ -2244,7 +2261,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:155:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:166:46')] as const
           ),
         ),
       ),
@@ -2497,50 +2514,52 @@ function afterEvent(x: ControllerWork): void {
   if (x.asked(112, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
-  x.emit(RosterIs$({
-    kind: 'RosterIs',
-    roster: rosterOf(
-      state.replica.cluster.cib,
-      dropKeys(state.replica.cluster.hosts, toSet(valuesOf(state.remotes))),
-      state.members,
-    ),
-  }))
+  let roster: Roster = rosterOf(
+    state.replica.cluster.cib,
+    dropKeys(state.replica.cluster.hosts, toSet(valuesOf(state.remotes))),
+    state.members,
+    !state.waits,
+  )
+  if (x.asked(113, state.ringProtocol >= identityProtocol)) {
+    roster = alter(roster, { gone: without(roster.gone, roster.active) })
+  }
+  x.emit(RosterIs$({ kind: 'RosterIs', roster }))
 }
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:70)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:78)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(113, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(114, state.stale)) {
+  if (!x.asked(114, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(115, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(115, !state.held)) return // satellites have yet to report
-  if (!x.asked(116, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(117, state.stale && !underWay(x))) {
+  if (!x.asked(116, !state.held)) return // satellites have yet to report
+  if (!x.asked(117, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(118, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(118, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(119, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(119, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:77:5')
+  for (let turn = 0; x.asked(120, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:85:5')
     computeTransition(x)
   }
-  if (x.asked(120, state.stale)) {
-    state.due = x.wrote(121, emptySet<number>())
-    state.backlog = x.wrote(122, emptyMap<number, List<number>>())
+  if (x.asked(121, state.stale)) {
+    state.due = x.wrote(122, emptySet<number>())
+    state.backlog = x.wrote(123, emptyMap<number, List<number>>())
   }
-  if (!x.asked(123, !state.stale)) return // actions are in flight
+  if (!x.asked(124, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(124, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:85:5')
+  for (let turn2 = 0; x.asked(125, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:93:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2553,7 +2572,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:90:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:98:39')),
         ] as const
       ),
     ),
@@ -2562,7 +2581,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:103)
+ * (spec/cluster/controller/transition.mu:111)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2571,13 +2590,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(125, emptySet<number>())
+  state.due = x.wrote(126, emptySet<number>())
   if (x.asked(
-    126,
+    127,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:106:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:114:71').begun
       ),
   )) {
     return next
@@ -2585,14 +2604,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:115) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:123) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:116:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:124:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(127, isFull(x, h))) {
-        state.backlog = x.wrote(128, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(128, isFull(x, h))) {
+        state.backlog = x.wrote(129, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2603,64 +2622,64 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:123) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:131) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:124:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:125:54'))
-  for (let turn = 0; x.asked(129, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:125:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:132:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:133:54'))
+  for (let turn = 0; x.asked(130, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:133:5')
     if (x.asked(
-      130,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:127:10')) &&
+      131,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:127:41'),
-          'spec/cluster/controller/transition.mu:127:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:41'),
+          'spec/cluster/controller/transition.mu:135:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:127:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    131,
+    132,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:134) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:142) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      132,
+      133,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:136:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:144:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:136:55')) !== 'notify',
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:144:55')) !== 'notify',
     )) {
-      state.onlyNotified = x.wrote(133, false)
+      state.onlyNotified = x.wrote(134, false)
     }
-    state.due = x.wrote(134, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(135, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      135,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:140:39')),
+      136,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:148:39')),
     )
-    state.steps = x.wrote(136, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(137, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:153)
+ * (spec/cluster/controller/transition.mu:161)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(137, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:154:5')
+  for (let turn = 0; x.asked(138, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:162:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2669,7 +2688,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:161)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:169)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -2680,7 +2699,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:166:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:174:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -2691,12 +2710,12 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:174)
+ * (spec/cluster/controller/transition.mu:182)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(138, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(139, requests)
+  if (!x.asked(139, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(140, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2704,7 +2723,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:198)
+ * (spec/cluster/controller/transition.mu:206)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2723,184 +2742,184 @@ function computeTransition(x: ControllerWork): void {
       clearFailCount(x, h, name2)
     } else {}
   }
-  if (!x.asked(140, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
+  if (!x.asked(141, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
   const demoting = state.ringProtocol >= demotedProbeProtocol
   const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work, demoting)
   // nothing is urgent, so the aborted transition keeps its notifications
   if (!x.asked(
-    141,
+    142,
     !urgent || state.waits || pairs(next).some(([id, s2]) => id >= 0 && !same(s2.deed, Passes$({ kind: 'Passes' }))),
   )) return
-  state.stale = x.wrote(142, false)
-  state.restarting = x.wrote(143, emptySet<number>())
+  state.stale = x.wrote(143, false)
+  state.restarting = x.wrote(144, emptySet<number>())
   state.steps = x.wrote(
-    144,
+    145,
     state.ringProtocol >= oppositesProtocol ? withoutWaitingStarts(next, transition.work) : next,
   )
-  if (x.asked(145, state.waits && state.ringProtocol >= membersFirstProtocol)) {
-    state.steps = x.wrote(146, fencingMembersFirst(state.steps, cib))
+  if (x.asked(146, state.waits && state.ringProtocol >= membersFirstProtocol)) {
+    state.steps = x.wrote(147, fencingMembersFirst(state.steps, cib))
   }
-  if (x.asked(147, state.waits)) {
-    state.steps = x.wrote(148, withoutStartupFencing(state.steps, cib))
+  if (x.asked(148, state.waits)) {
+    state.steps = x.wrote(149, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(149, size(away) !== 0)) {
-    state.steps = x.wrote(150, independentOf(state.steps, transition.work, away))
+  if (x.asked(150, size(away) !== 0)) {
+    state.steps = x.wrote(151, independentOf(state.steps, transition.work, away))
   }
   const count = size(state.steps)
-  if (x.asked(151, !urgent)) {
+  if (x.asked(152, !urgent)) {
     state.steps = x.wrote(
-      152,
+      153,
       probesFirst(state.steps, transition.work, probesMayFindActive(x), !state.unfencingFailed),
     )
   }
-  state.partial = x.wrote(153, urgent || size(state.steps) < count)
+  state.partial = x.wrote(154, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s3 => s3.action)),
     setOf<number>(pairs(state.steps).filter(([id2, s4]) => id2 >= 0).map(([id2, s4]) => s4.action)),
   )
-  if (x.asked(154, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(155, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(155, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(156, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(156, !state.partial)) {
-    state.steps = x.wrote(157, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(157, !state.partial)) {
+    state.steps = x.wrote(158, withReprobes(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(158, !urgent)) {
-    state.steps = x.wrote(159, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  if (x.asked(159, !urgent)) {
+    state.steps = x.wrote(160, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(160, !urgent)) {
-    state.steps = x.wrote(161, withTargetsPrepared(state.steps, transition.work))
+  if (x.asked(161, !urgent)) {
+    state.steps = x.wrote(162, withTargetsPrepared(state.steps, transition.work))
   }
-  state.exposed = x.wrote(162, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(163, indexOf(state.steps))
-  state.due = x.wrote(164, keysOf(state.steps))
-  state.backlog = x.wrote(165, emptyMap<number, List<number>>())
-  state.routes = x.wrote(166, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(167, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(163, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(164, indexOf(state.steps))
+  state.due = x.wrote(165, keysOf(state.steps))
+  state.backlog = x.wrote(166, emptyMap<number, List<number>>())
+  state.routes = x.wrote(167, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(168, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    168,
+    169,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(169, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(170, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:242:10') && !done2)) {
+    state.vacant = x.wrote(170, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(171, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:250:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(171, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(172, true)
+  if (x.asked(172, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(173, true)
   }
-  if (x.asked(173, state.ringProtocol >= fencedOppositeProtocol && handsOverByFencing(transition.work, state.steps))) {
-    state.partial = x.wrote(174, true)
+  if (x.asked(174, state.ringProtocol >= fencedOppositeProtocol && handsOverByFencing(transition.work, state.steps))) {
+    state.partial = x.wrote(175, true)
   }
-  if (x.asked(175, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(176, true)
+  if (x.asked(176, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(177, true)
   }
   if (x.asked(
-    177,
+    178,
     state.ringProtocol >= reloadFollowsProtocol && endsDanglingMigration(state.steps, transition.work),
   )) {
-    state.partial = x.wrote(178, true)
+    state.partial = x.wrote(179, true)
   }
-  if (x.asked(179, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
-    state.partial = x.wrote(180, true)
+  if (x.asked(180, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
+    state.partial = x.wrote(181, true)
   }
   planPromotionRetry(x, cib, transition.work)
   if (x.asked(
-    181,
+    182,
     state.partial && !urgent && size(state.index.fences) !== 0 && state.ringProtocol >= notifiesOnceProtocol,
   )) {
-    state.onlyNotified = x.wrote(182, state.steps.values.some(s6 => taskOf(s6) === 'notify'))
+    state.onlyNotified = x.wrote(183, state.steps.values.some(s6 => taskOf(s6) === 'notify'))
   }
-  if (x.asked(183, !urgent)) {
+  if (x.asked(184, !urgent)) {
     recordLocks(x, transition.work)
   }
-  if (x.asked(184, state.ringProtocol >= timelyExpiryProtocol)) {
-    state.nextExpiry = x.wrote(185, nextExpiryIn(transition.work))
+  if (x.asked(185, state.ringProtocol >= timelyExpiryProtocol)) {
+    state.nextExpiry = x.wrote(186, nextExpiryIn(transition.work))
   }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(186, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(187, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(187, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(188, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(188, barredOn(transition.work, h2))
+    state.barred = x.wrote(189, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:297)
+ * (spec/cluster/controller/transition.mu:305)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:299:45').action
-  if (x.asked(189, job.task === 'start' && has(state.locks, job.name))) {
-    state.locks = x.wrote(190, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:307:45').action
+  if (x.asked(190, job.task === 'start' && has(state.locks, job.name))) {
+    state.locks = x.wrote(191, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(191, has(state.remotes, h))) {
+  if (x.asked(192, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(192, route !== null)) {
-    state.doubted = x.wrote(193, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(193, route !== null)) {
+    state.doubted = x.wrote(194, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(194, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(195, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        195,
+        196,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:309:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:317:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(196, h === place(x))) return // another node runs it
-  state.own = x.wrote(197, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(198, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(197, h === place(x))) return // another node runs it
+  state.own = x.wrote(198, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(199, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:320)
+ * (spec/cluster/controller/transition.mu:328)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:321:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:329:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:323:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:331:59'))
         : false,
   )
-  if (x.asked(199, hostOf(step) === null || unreachable)) {
+  if (x.asked(200, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(200, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(201, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      201,
+      202,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:330:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:338:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(202, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(203, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2913,15 +2932,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(203, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(204, withoutMonitor(state.own, job2))
+      if (!x.asked(204, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(205, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(205, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(206, true)
+      if (x.asked(206, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(207, true)
       }
       clearFailCount(x, h3, name2)
       break matched
@@ -2930,17 +2949,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(207, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(208, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(209, true)
+      if (!x.asked(208, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(209, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(210, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(210, state.exposed)) {
-        if (x.asked(211, h5 === place(x))) {
+      if (x.asked(211, state.exposed)) {
+        if (x.asked(212, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2950,23 +2969,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        212,
+        213,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:362:52')),
-                'spec/cluster/controller/transition.mu:362:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:370:52')),
+                'spec/cluster/controller/transition.mu:370:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(213, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(214, true)
+      if (!x.asked(214, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(215, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2978,46 +2997,46 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:373 */
+/** spec/cluster/controller/transition.mu:381 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(215, host === place(x))) {
-    state.own = x.wrote(216, withFailuresCleared(state.own, name2))
+  if (x.asked(216, host === place(x))) {
+    state.own = x.wrote(217, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:378 */
+/** spec/cluster/controller/transition.mu:386 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(217, host === place(x))) {
-    state.own = x.wrote(218, withoutHistory(state.own, name2))
+  if (x.asked(218, host === place(x))) {
+    state.own = x.wrote(219, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:386)
+ * (spec/cluster/controller/transition.mu:394)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(219, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(220, true)
+  if (x.asked(220, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(221, true)
   }
   // no monitor is pending
-  if (!x.asked(221, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(222, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(222, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(223, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(223, true)
+          state.partial = x.wrote(224, true)
           break matched
         }
       }
@@ -3069,7 +3088,7 @@ function isStartFailureFatal(x: ControllerReading): boolean {
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:140)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:144)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -3101,6 +3120,24 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
           : false,
     )
   )
+}
+
+/**
+ * Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
+ * (spec/cluster/controller/requests.mu:133)
+ */
+function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolean {
+  const { state } = x
+  const before2 = state.replica.cluster
+  return itemAt(
+    before2.cib.nodes,
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:136:24'),
+    'spec/cluster/controller/requests.mu:136:7',
+  ).name !==
+    name2 &&
+    state.ringProtocol >= identityProtocol &&
+    !has(online(x), node) &&
+    before2.cib.nodes.items.some(other => other.name === name2 && !isClean(other))
 }
 
 /** The members and the online satellites. (spec/cluster/controller/satellites.mu:18) */
@@ -3168,7 +3205,7 @@ function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId)
 /**
  * Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the
  * notifications at once, and withdraw an unfencing that breaks a cycle (see `readySteps`). `UnfencingInCycle`
- * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:63)
+ * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:71)
  */
 function awaitsOnlyFencing({ state }: ControllerReading): boolean {
   return state.onlyNotified && keepKeys(state.steps, state.index.fences).values.some(s => s.begun)
@@ -3176,7 +3213,7 @@ function awaitsOnlyFencing({ state }: ControllerReading): boolean {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:66)
+ * (spec/cluster/controller/transition.mu:74)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -3184,7 +3221,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:94)
+ * (spec/cluster/controller/transition.mu:102)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -3195,18 +3232,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:112 */
+/** spec/cluster/controller/transition.mu:120 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:145 */
+/** spec/cluster/controller/transition.mu:153 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:157:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:157:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -3214,7 +3251,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:181)
+ * (spec/cluster/controller/transition.mu:189)
  */
 function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
@@ -3224,14 +3261,14 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:188:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:196:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:189:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:197:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:187:7',
+        'spec/cluster/controller/transition.mu:195:7',
       ),
     })
   }
@@ -3240,7 +3277,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:276)
+ * (spec/cluster/controller/transition.mu:284)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -3250,16 +3287,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:280 */
+/** spec/cluster/controller/transition.mu:288 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:282:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:290:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:285:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:293:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
   })
@@ -3267,7 +3304,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:291)
+ * (spec/cluster/controller/transition.mu:299)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3299,30 +3336,30 @@ const sites: readonly Site[] = [
   /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'reports := {}', field: 'reports' },
   /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 35, column: 5, text: 'doubts := {}', field: 'doubts' },
   /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 36, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 4 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 53, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 5 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 56, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 59, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 81, column: 8, text: 'doubted != {}' },
-  /* 11 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 91, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 92, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 93, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 107, column: 5, text: 'become Acting', field: 'phase' },
-  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 110, column: 10, text: 'n in members' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 114, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 8, text: 'awaitingNodes' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 4 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 8, text: 'doubted != {}' },
+  /* 11 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 95, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 111, column: 5, text: 'become Acting', field: 'phase' },
+  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 114, column: 10, text: 'n in members' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 118, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 126, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 127, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 8, text: 'awaitingNodes' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 8, text: 'quorum()' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
   /* 28 */ { kind: 'assign', file, line: 270, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 29 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 21, column: 18, text: 'from in keys(reports)' },
   /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 22, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
@@ -3353,23 +3390,23 @@ const sites: readonly Site[] = [
   /* 55 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
   /* 56 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 52, column: 8, text: 'self in nodes' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 52, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 55, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 61 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 73, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 74, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 108, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 113, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 124, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 125, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 133, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 134, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 143, column: 10, text: 'n in keys(before.hosts)' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 149, column: 17, text: 'n in keys(reports)' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 154, column: 8, text: 'given.hosts != before.hosts' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 155, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 156, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 159, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 53, column: 8, text: 'self in nodes' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 53, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 56, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 61 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 74, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 75, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 109, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 114, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 65 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 125, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 126, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 144, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 145, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 154, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 160, column: 17, text: 'n in keys(reports)' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 8, text: 'given.hosts != before.hosts' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 166, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 167, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 170, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
   /* 75 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -3408,207 +3445,210 @@ const sites: readonly Site[] = [
   /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
   /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 55, column: 8, text: 'nextExpiry != None and idle()' },
   /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'remotes != {} and idle()' },
-  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 71, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 72, column: 8, text: 'aborted' },
-  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 73, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 74, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 75, column: 8, text: 'aborted and not underWay()' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 76, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 119 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 77, column: 11, text: 'aborted and not underWay()' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 78, column: 8, text: 'aborted' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 79, column: 7, text: 'due := {}', field: 'due' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 80, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 123 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 124 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 85, column: 11, text: 'next != []' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 105, column: 5, text: 'due := {}', field: 'due' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 106, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 127 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 117, column: 21, text: 'isFull(h)' },
-  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 117, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 129 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 125, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 127, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 130, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 136, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 137, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 139, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 140, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 141, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 137 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 154, column: 11, text: 'unblockedLasting() != {}' },
-  /* 138 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 175, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 176, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 210, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
-  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 213, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 215, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 216, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 217, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 218, column: 8, text: 'awaitingNodes and ringProtocol >= membersFirstProtocol' },
-  /* 146 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 219, column: 7, text: 'steps := fencingMembersFirst(steps, cib)', field: 'steps' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 221, column: 8, text: 'awaitingNodes' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 222, column: 8, text: 'away != {}' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 224, column: 8, text: 'not urgent' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 229, column: 8, text: 'doubted != {}' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 156 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'not partial' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 158 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 231, column: 8, text: 'not urgent' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 160 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 232, column: 8, text: 'not urgent' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 10, text: 'vacant[ticket] and not done' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 244, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 44, text: 'partial := true', field: 'partial' },
-  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps)' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 7, text: 'partial := true', field: 'partial' },
-  /* 175 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 43, text: 'partial := true', field: 'partial' },
-  /* 177 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 249, column: 8, text: 'ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work)' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 7, text: 'partial := true', field: 'partial' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 252, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 7, text: 'partial := true', field: 'partial' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 256, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 8, text: 'not urgent' },
-  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 8, text: 'ringProtocol >= timelyExpiryProtocol' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 47, text: 'nextExpiry := nextExpiryIn(transition.work)', field: 'nextExpiry' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 264, column: 12, text: 'remotes != {}' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 300, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 300, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 303, column: 8, text: 'h in remotes' },
-  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 8, text: 'route != None' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 306, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 308, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 309, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 196 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 312, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 313, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 314, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 326, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 200 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 330, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 203 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 339, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 344, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 344, column: 74, text: 'partial := true', field: 'partial' },
-  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 350, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 353, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 69, text: 'partial := true', field: 'partial' },
-  /* 210 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 357, column: 29, text: 'exposed' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 357, column: 43, text: 'Some(h) == place()' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 362, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 213 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 364, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 365, column: 9, text: 'released := true', field: 'released' },
-  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 376, column: 8, text: 'Some(host) == place()' },
-  /* 216 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 376, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 381, column: 8, text: 'Some(host) == place()' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 381, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 389, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 389, column: 42, text: 'partial := true', field: 'partial' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 390, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 222 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 392, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 394, column: 9, text: 'partial := true', field: 'partial' },
-  /* 224 */ { kind: 'assign', file, line: 194, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 225 */ { kind: 'assign', file, line: 195, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 231 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 100, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 8, text: 'self in keys(reports)' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 235 */ { kind: 'where', file, line: 202, column: 41, text: 'theirs == ring and from in members' },
-  /* 236 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 237 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 238 */ { kind: 'if', file, line: 205, column: 12, text: 'members subset keys(reports)' },
-  /* 239 */ { kind: 'where', file, line: 207, column: 44, text: 'theirs == ring' },
-  /* 240 */ { kind: 'assign', file, line: 207, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 241 */ { kind: 'where', file, line: 208, column: 40, text: 'theirs == ring' },
-  /* 242 */ { kind: 'assign', file, line: 208, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 243 */ { kind: 'where', file, line: 209, column: 28, text: 'from in keys(reports)' },
-  /* 244 */ { kind: 'assign', file, line: 209, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 245 */ { kind: 'where', file, line: 210, column: 42, text: 'from in keys(reports)' },
-  /* 246 */ { kind: 'assign', file, line: 210, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 247 */ { kind: 'where', file, line: 215, column: 35, text: 'done and from in keys(reports)' },
-  /* 248 */ { kind: 'assign', file, line: 216, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 249 */ { kind: 'if', file, line: 217, column: 12, text: 'from == self' },
-  /* 250 */ { kind: 'assign', file, line: 217, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 251 */ { kind: 'where', file, line: 219, column: 42, text: 'theirs == ring' },
-  /* 252 */ { kind: 'where', file, line: 220, column: 42, text: 'theirs == ring' },
-  /* 253 */ { kind: 'if', file, line: 220, column: 63, text: 'fencer == self' },
-  /* 254 */ { kind: 'where', file, line: 223, column: 30, text: 'from in keys(reports)' },
-  /* 255 */ { kind: 'where', file, line: 233, column: 35, text: 'done' },
-  /* 256 */ { kind: 'where', file, line: 234, column: 34, text: 'done' },
-  /* 257 */ { kind: 'where', file, line: 235, column: 28, text: 'not unfencingFailed' },
-  /* 258 */ { kind: 'assign', file, line: 236, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 259 */ { kind: 'where', file, line: 240, column: 28, text: 'from in keys(reports)' },
-  /* 260 */ { kind: 'assign', file, line: 241, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 261 */ { kind: 'where', file, line: 244, column: 42, text: 'theirs == ring' },
-  /* 262 */ { kind: 'where', file, line: 245, column: 42, text: 'theirs == ring' },
-  /* 263 */ { kind: 'if', file, line: 245, column: 63, text: 'fencer == self' },
-  /* 264 */ { kind: 'where', file, line: 248, column: 30, text: 'from in keys(reports)' },
-  /* 265 */ { kind: 'if', file, line: 250, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
-  /* 266 */ { kind: 'assign', file, line: 253, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 267 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
-  /* 268 */ { kind: 'assign', file, line: 256, column: 23, text: 'partial := true', field: 'partial' },
-  /* 269 */ { kind: 'assign', file, line: 258, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 270 */ { kind: 'assign', file, line: 259, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 271 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 272 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 273 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 274 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 276 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 277 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 279 */ { kind: 'when', file, line: 279, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 280 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 21, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 281 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 25, column: 33, text: 'node not in online()' },
-  /* 282 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 283 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 32, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 79, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 81, column: 8, text: 'phase == Acting' },
-  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 85, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 87, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 289 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 88, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 290 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 94, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 292 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 294 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 300 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 301 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 304 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 308 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 83, column: 8, text: 'isExpiryDue(reading.utc)' },
-  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 85, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 312 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 49, column: 10, text: 'phase == Acting and ringProtocol >= backOffProtocol', reason: 'a new ring gets a transition anyway' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 64, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 79, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 80, column: 8, text: 'aborted' },
+  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted and not underWay()' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 120 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 85, column: 11, text: 'aborted and not underWay()' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 7, text: 'due := {}', field: 'due' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 88, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 124 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 90, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 125 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 93, column: 11, text: 'next != []' },
+  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 113, column: 5, text: 'due := {}', field: 'due' },
+  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 128 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 125, column: 21, text: 'isFull(h)' },
+  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 125, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 130 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 135, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 138, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 144, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 147, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 138 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 162, column: 11, text: 'unblockedLasting() != {}' },
+  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 183, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 218, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
+  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 221, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'awaitingNodes and ringProtocol >= membersFirstProtocol' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 7, text: 'steps := fencingMembersFirst(steps, cib)', field: 'steps' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 229, column: 8, text: 'awaitingNodes' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'away != {}' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 232, column: 8, text: 'not urgent' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 237, column: 8, text: 'doubted != {}' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 238, column: 8, text: 'not partial' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 239, column: 8, text: 'not urgent' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'not urgent' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 10, text: 'vacant[ticket] and not done' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 252, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 44, text: 'partial := true', field: 'partial' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 8, text: 'ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps)' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 7, text: 'partial := true', field: 'partial' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 256, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 43, text: 'partial := true', field: 'partial' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 257, column: 8, text: 'ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work)' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'partial := true', field: 'partial' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 7, text: 'partial := true', field: 'partial' },
+  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 264, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
+  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 8, text: 'not urgent' },
+  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'ringProtocol >= timelyExpiryProtocol' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 47, text: 'nextExpiry := nextExpiryIn(transition.work)', field: 'nextExpiry' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 12, text: 'remotes != {}' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 308, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'h in remotes' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 8, text: 'route != None' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 314, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 320, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 334, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 336, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 338, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 339, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 204 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 352, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 352, column: 74, text: 'partial := true', field: 'partial' },
+  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 358, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 361, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 361, column: 69, text: 'partial := true', field: 'partial' },
+  /* 211 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 365, column: 29, text: 'exposed' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 365, column: 43, text: 'Some(h) == place()' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 370, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 372, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 373, column: 9, text: 'released := true', field: 'released' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 384, column: 8, text: 'Some(host) == place()' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 384, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 389, column: 8, text: 'Some(host) == place()' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 389, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 397, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 397, column: 42, text: 'partial := true', field: 'partial' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 398, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 223 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 400, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 402, column: 9, text: 'partial := true', field: 'partial' },
+  /* 225 */ { kind: 'assign', file, line: 194, column: 26, text: 'inherited := probes', field: 'inherited' },
+  /* 226 */ { kind: 'assign', file, line: 195, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 49, column: 8, text: 'not established' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 49, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 104, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 105, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 106, column: 8, text: 'self in keys(reports)' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 238 */ { kind: 'where', file, line: 202, column: 41, text: 'theirs == ring and from in members' },
+  /* 239 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 240 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 241 */ { kind: 'if', file, line: 205, column: 12, text: 'members subset keys(reports)' },
+  /* 242 */ { kind: 'where', file, line: 207, column: 44, text: 'theirs == ring' },
+  /* 243 */ { kind: 'assign', file, line: 207, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 244 */ { kind: 'where', file, line: 208, column: 40, text: 'theirs == ring' },
+  /* 245 */ { kind: 'assign', file, line: 208, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 246 */ { kind: 'where', file, line: 209, column: 28, text: 'from in keys(reports)' },
+  /* 247 */ { kind: 'assign', file, line: 209, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 248 */ { kind: 'where', file, line: 210, column: 42, text: 'from in keys(reports)' },
+  /* 249 */ { kind: 'assign', file, line: 210, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 250 */ { kind: 'where', file, line: 215, column: 35, text: 'done and from in keys(reports)' },
+  /* 251 */ { kind: 'assign', file, line: 216, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 252 */ { kind: 'if', file, line: 217, column: 12, text: 'from == self' },
+  /* 253 */ { kind: 'assign', file, line: 217, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 254 */ { kind: 'where', file, line: 219, column: 42, text: 'theirs == ring' },
+  /* 255 */ { kind: 'where', file, line: 220, column: 42, text: 'theirs == ring' },
+  /* 256 */ { kind: 'if', file, line: 220, column: 63, text: 'fencer == self' },
+  /* 257 */ { kind: 'where', file, line: 223, column: 30, text: 'from in keys(reports)' },
+  /* 258 */ { kind: 'where', file, line: 233, column: 35, text: 'done' },
+  /* 259 */ { kind: 'where', file, line: 234, column: 34, text: 'done' },
+  /* 260 */ { kind: 'where', file, line: 235, column: 28, text: 'not unfencingFailed' },
+  /* 261 */ { kind: 'assign', file, line: 236, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 262 */ { kind: 'where', file, line: 240, column: 28, text: 'from in keys(reports)' },
+  /* 263 */ { kind: 'assign', file, line: 241, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 264 */ { kind: 'where', file, line: 244, column: 42, text: 'theirs == ring' },
+  /* 265 */ { kind: 'where', file, line: 245, column: 42, text: 'theirs == ring' },
+  /* 266 */ { kind: 'if', file, line: 245, column: 63, text: 'fencer == self' },
+  /* 267 */ { kind: 'where', file, line: 248, column: 30, text: 'from in keys(reports)' },
+  /* 268 */ { kind: 'if', file, line: 250, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
+  /* 269 */ { kind: 'assign', file, line: 253, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 270 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
+  /* 271 */ { kind: 'assign', file, line: 256, column: 23, text: 'partial := true', field: 'partial' },
+  /* 272 */ { kind: 'assign', file, line: 258, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 273 */ { kind: 'assign', file, line: 259, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 274 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
+  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 282 */ { kind: 'when', file, line: 279, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 283 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 284 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
+  /* 285 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 33, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 80, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 81, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'phase == Acting' },
+  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 86, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 88, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 292 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 95, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 303 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 307 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 309 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 313 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 83, column: 8, text: 'isExpiryDue(reading.utc)' },
+  /* 314 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 85, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 49, column: 10, text: 'phase == Acting and ringProtocol >= backOffProtocol', reason: 'a new ring gets a transition anyway' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3707,6 +3747,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Transitional
     | Regular
     | Synchronized
+    | StateSetAside
     | AllKnowSatellites
     | QuorumChanged
     | Announced
@@ -3758,7 +3799,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'd7866097e69a31fddb0afee2aec4919a3e5a04045e3db8d4b7e67682614af105',
+  hash: '1aa15ff27f5975e1f544db7a9d85c52a134129301e6a54171aecbb9aac9b5d98',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -3775,6 +3816,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     TransitionalShape,
     RegularShape,
     SynchronizedShape,
+    StateSetAsideShape,
     AllKnowSatellitesShape,
     QuorumChangedShape,
     AnnouncedShape,

@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'e85a220ae7fad04a0a99095083e27d75cb010f1d388d848def25524bf7cadc11',
+  hash: 'f5638c74981df7c451809e9ae2f6f130b2baf8fe224795b404eb4273a3ac6619',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '526d0e8ff3e570206cab45b669f1b71c511cd3657a6db7b3ea63a780ff548182',
+  hash: 'e1cf6fbfdc05cc59a3f83c67e1a608381488ead96ffb6098a681eb21d3b163a4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '1bc3d3b23063f7d3584f194a973d5c625e18cbec24366c788b44b514798fc5b3',
+  hash: '9ab6b0f670af6ae47d9602c889c38f72338b65ed06b08431a7663b528d885923',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -369,7 +369,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '3710ee9905eea70a7bbc952963a9f4cd1bc299ba033ed9e2d7fcb5820d0129a8',
+  hash: 'f299c9811544d117e4005901e4656ba749b09f6d89f440dc5b8c894537f741bc',
   config: settings.fields,
   phases: [],
   state: rules.state,

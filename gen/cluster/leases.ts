@@ -46,6 +46,8 @@ import {
   ObeyShape,
   type Place,
   PlaceShape,
+  type StateSetAside,
+  StateSetAsideShape,
   type Synchronized,
   SynchronizedShape,
   type TicketsAre,
@@ -145,6 +147,7 @@ function react(name: string): Reaction<LeasesWork> {
   return match<string, Reaction<LeasesWork>>(name)
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
     .with('Synchronized', () => x => onSynchronized(x))
     .with('Announced', () => onlyFor(
       'word',
@@ -169,16 +172,24 @@ function onRegular(x: LeasesWork, { ring }: Regular): void {
   state.position = x.wrote(10, Place$({ ring, index: 0 }))
 }
 
+/** spec/cluster/leases.mu:39 */
+function onStateSetAside(x: LeasesWork, { established }: StateSetAside): void {
+  const { state } = x
+  if (x.asked(11, !established)) {
+    state.revoked = x.wrote(12, emptyMap<string, Place>())
+  }
+}
+
 /**
  * `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
- * (spec/cluster/leases.mu:40)
+ * (spec/cluster/leases.mu:44)
  */
 function onSynchronized(x: LeasesWork): void {
   const { state } = x
-  state.grants = x.wrote(11, emptyMap<string, Grant>())
-  state.revocations = x.wrote(12, emptyMap<string, Place>())
+  state.grants = x.wrote(13, emptyMap<string, Grant>())
+  state.revocations = x.wrote(14, emptyMap<string, Place>())
   publish(x)
-  if (x.asked(13, size(state.held) !== 0 || size(state.revoked) !== 0)) {
+  if (x.asked(15, size(state.held) !== 0 || size(state.revoked) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: Holds$({ kind: 'Holds', ring: state.position.ring, grants: state.held, revoked: state.revoked }),
@@ -186,20 +197,20 @@ function onSynchronized(x: LeasesWork): void {
   }
 }
 
-/** spec/cluster/leases.mu:49 */
+/** spec/cluster/leases.mu:53 */
 function onAnnounced(x: LeasesWork, { word: msg }: Announced): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Holds') {
       const { ring, grants: theirs, revoked: theirRevocations } = msg
-      if (x.asked(14, same(ring, state.position.ring))) {
+      if (x.asked(16, same(ring, state.position.ring))) {
         mergeOfLeases(x, theirs, theirRevocations)
         break matched
       }
     }
     if (msg.kind === 'Expired') {
       const { ring: ring2, ticket, place } = msg
-      if (x.asked(15, same(ring2, state.position.ring))) {
+      if (x.asked(17, same(ring2, state.position.ring))) {
         mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, place]]))
         break matched
       }
@@ -211,30 +222,30 @@ function onAnnounced(x: LeasesWork, { word: msg }: Announced): void {
   }
 }
 
-/** spec/cluster/leases.mu:75 */
+/** spec/cluster/leases.mu:79 */
 function onAsk(x: LeasesWork, { order }: Ask): void {
-  if (!x.asked(16, order.kind === 'LeaseTicket')) return x.refuse(16) // the request is not for a lease
+  if (!x.asked(18, order.kind === 'LeaseTicket')) return x.refuse(18) // the request is not for a lease
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor } = order
-    x.arm(expires(ticket), delay(validFor, '77:5'))
+    x.arm(expires(ticket), delay(validFor, '81:5'))
   } else {}
 }
 
-/** spec/cluster/leases.mu:80 */
+/** spec/cluster/leases.mu:84 */
 function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   const { self, state } = x
   if (order.kind === 'LeaseTicket') {
     const { ticket, validFor, standby } = order
     grant(x, ticket, standby, true)
-    if (x.asked(17, from2 !== self)) {
-      x.arm(expires(ticket), delay(validFor, '84:27'))
+    if (x.asked(19, from2 !== self)) {
+      x.arm(expires(ticket), delay(validFor, '88:27'))
     }
-    if (x.asked(18, !has(state.armed, expires(ticket)))) {
+    if (x.asked(20, !has(state.armed, expires(ticket)))) {
       expire(x, ticket)
     }
   } else if (order.kind === 'SetTicket') {
     const { ticket: ticket2, granted, standby: standby2 } = order
-    if (x.asked(19, granted)) {
+    if (x.asked(21, granted)) {
       grant(x, ticket2, standby2, false)
     } else {
       revoke(x, ticket2)
@@ -244,14 +255,14 @@ function onObey(x: LeasesWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/leases.mu:110 */
+/** spec/cluster/leases.mu:114 */
 function onExpires(x: LeasesWork, { ticket }: Expires): void {
   expire(x, ticket)
 }
 
 /**
  * Merges grants and revocations into the agreed state. The later one wins, and a revocation wins a tie.
- * (spec/cluster/leases.mu:58)
+ * (spec/cluster/leases.mu:62)
  */
 function mergeOfLeases(
   x: LeasesWork,
@@ -265,7 +276,7 @@ function mergeOfLeases(
       state.revocations,
       keepPairs(
         theirRevocations,
-        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '61:92'), p),
+        (t, p) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '65:92'), p),
       ),
     ),
   )
@@ -277,7 +288,7 @@ function mergeOfLeases(
         state.grants,
         keepPairs(
           theirs,
-          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '63:82').place, g.place),
+          (t2, g) => !has(keysOf(state.grants), t2) || precedes(valueAt(state.grants, t2, '67:82').place, g.place),
         ),
       ),
     ),
@@ -288,7 +299,7 @@ function mergeOfLeases(
       x,
       keepPairs(
         state.held,
-        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '66:96').place),
+        (t3, g2) => !has(keysOf(state.grants), t3) || !precedes(g2.place, valueAt(state.grants, t3, '70:96').place),
       ),
     ),
   )
@@ -296,39 +307,39 @@ function mergeOfLeases(
   publish(x)
 }
 
-/** spec/cluster/leases.mu:73 */
+/** spec/cluster/leases.mu:77 */
 function publish(x: LeasesWork): void {
   const { state } = x
   x.emit(TicketsAre$({ kind: 'TicketsAre', tickets: mapValues(state.grants, g => g.standby) }))
 }
 
-/** spec/cluster/leases.mu:96 */
+/** spec/cluster/leases.mu:100 */
 function grant(x: LeasesWork, ticket: string, standby: boolean, leased: boolean): void {
   const { state } = x
-  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '97:23') }))
+  state.position = x.wrote(4, alter(state.position, { index: int(state.position.index + 1, '101:23') }))
   state.held = x.wrote(5, put(state.held, ticket, Grant$({ place: state.position, standby, leased })))
   mergeOfLeases(x, keepKeys(state.held, setOf<string>([ticket])), emptyMap<string, Place>())
 }
 
-/** spec/cluster/leases.mu:102 */
+/** spec/cluster/leases.mu:106 */
 function revoke(x: LeasesWork, ticket: string): void {
   const { state } = x
   if (x.asked(
     6,
     has(keysOf(state.grants), ticket) ||
       !has(keysOf(state.revoked), ticket) ||
-      !same(valueAt(state.revoked, ticket, '104:65').ring, state.position.ring),
+      !same(valueAt(state.revoked, ticket, '108:65').ring, state.position.ring),
   )) {
     state.revoked = x.wrote(7, put(state.revoked, ticket, state.position))
   }
   mergeOfLeases(x, emptyMap<string, Grant>(), mapOf<string, Place>([[ticket, state.position]]))
 }
 
-/** spec/cluster/leases.mu:111 */
+/** spec/cluster/leases.mu:115 */
 function expire(x: LeasesWork, ticket: string): void {
   const { state } = x
   // the ticket was revoked, or granted without expiry
-  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '112:35').leased)) return
+  if (!x.asked(8, has(keysOf(state.held), ticket) && valueAt(state.held, ticket, '116:35').leased)) return
   x.emit(LeaseExpired$({ kind: 'LeaseExpired', ticket }))
   x.emit(Announce$({
     kind: 'Announce',
@@ -336,17 +347,17 @@ function expire(x: LeasesWork, ticket: string): void {
       kind: 'Expired',
       ring: state.position.ring,
       ticket,
-      place: valueAt(state.held, ticket, '114:76').place,
+      place: valueAt(state.held, ticket, '118:76').place,
     }),
   }))
   state.held = x.wrote(9, dropKeys(state.held, setOf<string>([ticket])))
 }
 
-/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:71) */
+/** The grants that are later than their ticket's last revocation. (spec/cluster/leases.mu:75) */
 function valid({ state }: LeasesReading, some: SortedMap<string, Grant>): SortedMap<string, Grant> {
   return keepPairs(
     some,
-    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '72:74'), g.place),
+    (t, g) => !has(keysOf(state.revocations), t) || precedes(valueAt(state.revocations, t, '76:74'), g.place),
   )
 }
 
@@ -357,26 +368,28 @@ const settings: Settings<LeasesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 59, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
-  /* 1 */ { kind: 'assign', file, line: 62, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
-  /* 2 */ { kind: 'assign', file, line: 66, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
-  /* 3 */ { kind: 'assign', file, line: 67, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
-  /* 4 */ { kind: 'assign', file, line: 97, column: 5, text: 'position.index := position.index + 1', field: 'position' },
-  /* 5 */ { kind: 'assign', file, line: 98, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
-  /* 6 */ { kind: 'if', file, line: 104, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
-  /* 7 */ { kind: 'assign', file, line: 105, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
-  /* 8 */ { kind: 'when', file, line: 112, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
-  /* 9 */ { kind: 'assign', file, line: 115, column: 5, text: 'held := held - { ticket }', field: 'held' },
+  /* 0 */ { kind: 'assign', file, line: 63, column: 5, text: 'revocations := revocations + { t: p for t, p in theirRevocations where t not in keys(revocations) or precedes(revocations[t], p) }', field: 'revocations' },
+  /* 1 */ { kind: 'assign', file, line: 66, column: 5, text: 'grants := valid( grants + { t: g for t, g in theirs where t not in keys(grants) or precedes(grants[t].place, g.place) } )', field: 'grants' },
+  /* 2 */ { kind: 'assign', file, line: 70, column: 5, text: 'held := valid({ t: g for t, g in held where t not in keys(grants) or not precedes(g.place, grants[t].place) })', field: 'held' },
+  /* 3 */ { kind: 'assign', file, line: 71, column: 5, text: 'held := valid({ t: g for t, g in grants where not g.leased } + held)', field: 'held' },
+  /* 4 */ { kind: 'assign', file, line: 101, column: 5, text: 'position.index := position.index + 1', field: 'position' },
+  /* 5 */ { kind: 'assign', file, line: 102, column: 5, text: 'held[ticket] := Grant(place: position, standby: standby, leased: leased)', field: 'held' },
+  /* 6 */ { kind: 'if', file, line: 108, column: 8, text: 'ticket in keys(grants) or ticket not in keys(revoked) or revoked[ticket].ring != position.ring' },
+  /* 7 */ { kind: 'assign', file, line: 109, column: 7, text: 'revoked[ticket] := position', field: 'revoked' },
+  /* 8 */ { kind: 'when', file, line: 116, column: 10, text: 'ticket in keys(held) and held[ticket].leased', reason: 'the ticket was revoked, or granted without expiry' },
+  /* 9 */ { kind: 'assign', file, line: 119, column: 5, text: 'held := held - { ticket }', field: 'held' },
   /* 10 */ { kind: 'assign', file, line: 37, column: 22, text: 'position := SequenceNumber(ring: ring, index: 0)', field: 'position' },
-  /* 11 */ { kind: 'assign', file, line: 41, column: 5, text: 'grants := {}', field: 'grants' },
-  /* 12 */ { kind: 'assign', file, line: 42, column: 5, text: 'revocations := {}', field: 'revocations' },
-  /* 13 */ { kind: 'if', file, line: 44, column: 8, text: 'held != {} or revoked != {}' },
-  /* 14 */ { kind: 'where', file, line: 51, column: 58, text: 'ring == position.ring' },
-  /* 15 */ { kind: 'where', file, line: 52, column: 42, text: 'ring == position.ring' },
-  /* 16 */ { kind: 'when', file, line: 76, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
-  /* 17 */ { kind: 'if', file, line: 84, column: 12, text: 'from != self' },
-  /* 18 */ { kind: 'if', file, line: 85, column: 12, text: 'not armed(expires(ticket))' },
-  /* 19 */ { kind: 'if', file, line: 87, column: 49, text: 'granted' },
+  /* 11 */ { kind: 'if', file, line: 40, column: 8, text: 'not established' },
+  /* 12 */ { kind: 'assign', file, line: 40, column: 26, text: 'revoked := {}', field: 'revoked' },
+  /* 13 */ { kind: 'assign', file, line: 45, column: 5, text: 'grants := {}', field: 'grants' },
+  /* 14 */ { kind: 'assign', file, line: 46, column: 5, text: 'revocations := {}', field: 'revocations' },
+  /* 15 */ { kind: 'if', file, line: 48, column: 8, text: 'held != {} or revoked != {}' },
+  /* 16 */ { kind: 'where', file, line: 55, column: 58, text: 'ring == position.ring' },
+  /* 17 */ { kind: 'where', file, line: 56, column: 42, text: 'ring == position.ring' },
+  /* 18 */ { kind: 'when', file, line: 80, column: 10, text: 'order is LeaseTicket(ticket, validFor, _)', reason: 'the request is not for a lease' },
+  /* 19 */ { kind: 'if', file, line: 88, column: 12, text: 'from != self' },
+  /* 20 */ { kind: 'if', file, line: 89, column: 12, text: 'not armed(expires(ticket))' },
+  /* 21 */ { kind: 'if', file, line: 91, column: 49, text: 'granted' },
 ]
 
 const rules: Rules<LeasesConfig, LeasesState> = {
@@ -394,20 +407,20 @@ const rules: Rules<LeasesConfig, LeasesState> = {
 
 /** spec/cluster/leases.mu:20 */
 export const Leases: Machine<LeasesConfig, LeasesState, {
-  hears: Regular | Synchronized | Announced | Ask | Obey,
+  hears: Regular | StateSetAside | Synchronized | Announced | Ask | Obey,
   emits: TicketsAre | LeaseExpired | Announce,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '5ba5208cc03ed7e37e48481ba8281c17fe5ea67e5ba9a37ce92f15e47a43ab0f',
+  hash: '7aa736997d729ce1dda884a1a15455a2e47d8a2b40ca84bda8b5073449029f0b',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [{ kind: 'record', name: 'expires', tag: true, fields: [{ name: 'ticket', shape: { kind: 'text' } }] }],
   receives: [],
-  hears: [RegularShape, SynchronizedShape, AnnouncedShape, AskShape, ObeyShape],
+  hears: [RegularShape, StateSetAsideShape, SynchronizedShape, AnnouncedShape, AskShape, ObeyShape],
   sends: [],
   emits: [TicketsAreShape, LeaseExpiredShape, AnnounceShape],
   sites,

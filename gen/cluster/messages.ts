@@ -19,9 +19,11 @@ import { type Edit, type EditLog, EditLogShape, EditShape } from '../cluster/edi
 import { type FenceEvent, FenceEventShape } from '../cluster/fence-events.ts'
 import { type Call, CallShape } from '../cluster/fence-levels.ts'
 import { type Request, RequestShape } from '../cluster/fencer.ts'
+import { type Naming, NamingShape } from '../cluster/identity.ts'
 import { type Snapshot, SnapshotShape } from '../cluster/nodelist.ts'
 import { type Ending, EndingShape, type Job, JobShape, type Own, OwnShape } from '../cluster/outcomes.ts'
 import { type Absence, AbsenceShape } from '../cluster/peers.ts'
+import { type Provenance, ProvenanceShape } from '../cluster/provenance.ts'
 import { type Notice, NoticeShape } from '../cluster/recovery.ts'
 import {
   type Account,
@@ -32,6 +34,7 @@ import {
   TenureShape,
 } from '../cluster/remote-messages.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+import type { Seating } from '../cluster/roster.ts'
 import { type Change, ChangeShape, type Cib, CibShape } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
@@ -51,17 +54,17 @@ const { itemAt, replaceAt, valueAt } = partialOps(file)
 
 /**
  * A sequence number in the total order: a ring, and the number of events counted on it so far.
- * (spec/cluster/messages.mu:26)
+ * (spec/cluster/messages.mu:29)
  */
 export type Place = Rec & { readonly ring: Ring; readonly index: number }
 
 /**
  * A CIB. `source` is its text, from which the runtime takes the agents' parameters. `cib` is the compiled input of the scheduler.
- * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/messages.mu:30)
+ * `hosts` maps each node id to its index in `cib.nodes`. (spec/cluster/messages.mu:33)
  */
 export type Cluster = Rec & { readonly source: string; readonly cib: Cib; readonly hosts: SortedMap<NodeId, number> }
 
-/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster/messages.mu:32) */
+/** A member's copy of the CIB, including status, as of sequence number `place`. (spec/cluster/messages.mu:35) */
 export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
 
 /**
@@ -71,7 +74,7 @@ export type Replica = Rec & { readonly place: Place; readonly cluster: Cluster }
  * - `standby`: the standby settings made by `SetStandby`, which override the CIB.
  * - `defined`: for each resource, the revision at which its parameters last changed.
  * - `imported`: the revision that was taken over from a release that stored no lineage.
- * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/messages.mu:40)
+ * - `edits`: the receipts and history of edits (see `cluster/edits`). (spec/cluster/messages.mu:43)
  */
 export type Configuration = Rec & {
   readonly cluster: Cluster
@@ -84,7 +87,7 @@ export type Configuration = Rec & {
 
 /**
  * A ticket grant. `place` orders it against other grants and revocations. A `leased` grant expires unless it is renewed.
- * (spec/cluster/messages.mu:49)
+ * (spec/cluster/messages.mu:52)
  */
 export type Grant = Rec & { readonly place: Place; readonly standby: boolean; readonly leased: boolean }
 
@@ -101,7 +104,7 @@ export type Grant = Rec & { readonly place: Place; readonly standby: boolean; re
  * - `rebooting`: the nodes for which the sender has called a device to reboot them, and the ring of each call (see `controller/reboots`).
  * - `unprobed`: the outstanding probes for resources that the sender's previous daemon may have left active.
  * - `absences`, `seen`: for nodes outside the ring, their last known state and the last ring on which they were seen.
- * (spec/cluster/messages.mu:63)
+ * (spec/cluster/messages.mu:66)
  */
 export type Report = Rec & {
   readonly quorate: boolean
@@ -119,14 +122,14 @@ export type Report = Rec & {
 
 /**
  * A resource is locked to `node` (see `cluster/shutdown-locks`). `since` is the cluster's time, once that has been read.
- * (spec/cluster/messages.mu:82)
+ * (spec/cluster/messages.mu:85)
  */
 export type ShutdownLock = Rec & { readonly node: NodeId; readonly since: number | null }
 
-/** The cluster's time and the locks by resource, as a member last knew them. (spec/cluster/messages.mu:84) */
+/** The cluster's time and the locks by resource, as a member last knew them. (spec/cluster/messages.mu:87) */
 export type Carryover = Rec & { readonly time: LocalTime | null; readonly locks: SortedMap<string, ShutdownLock> }
 
-/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/messages.mu:87) */
+/** A request to the cluster, from an operator or from the daemon itself. (spec/cluster/messages.mu:90) */
 export type Order =
   | Rec & { readonly kind: 'Configure'; readonly cluster: Cluster; readonly changed: SortedSet<string> }
   | Rec & { readonly kind: 'SetStandby'; readonly node: NodeId; readonly on: boolean }
@@ -147,7 +150,7 @@ export type Order =
 
 /**
  * The messages between members, which are multicast in the ring's total order. A `ring` field lets receivers discard a message that
- * was sent on an earlier ring. (spec/cluster/messages.mu:114)
+ * was sent on an earlier ring. (spec/cluster/messages.mu:117)
  */
 export type CibWord =
   | Rec & { readonly kind: 'HasDigest'; readonly ring: Ring; readonly digest: string }
@@ -159,6 +162,14 @@ export type CibWord =
     readonly protocol: number
   }
   | Rec & { readonly kind: 'Hands'; readonly ring: Ring; readonly configuration: Configuration }
+  | Rec & {
+    readonly kind: 'Introduction'
+    readonly ring: Ring
+    readonly naming: Naming
+    readonly folder: Provenance
+    readonly revision: Revision
+  }
+  | Rec & { readonly kind: 'CibSupplied'; readonly ring: Ring; readonly configuration: Configuration }
   | Rec & { readonly kind: 'KeepsAside'; readonly revisions: List<Revision> }
   | Rec & { readonly kind: 'Asked'; readonly id: number; readonly order: Order; readonly base: number }
   | Rec & { readonly kind: 'Applied'; readonly asker: NodeId; readonly id: number }
@@ -232,41 +243,41 @@ export type CibWord =
   | Rec & { readonly kind: 'TimeReached'; readonly ring: Ring; readonly reading: LocalTime }
   | Rec & { readonly kind: 'PromotionDue' }
 
-/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:213) */
+/** Multicasts a message to all members, including this one. (spec/cluster/messages.mu:220) */
 export type Announce = Rec & { readonly kind: 'Announce'; readonly word: CibWord }
 
-/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:215) */
+/** Delivers a message, in the ring's total order. (spec/cluster/messages.mu:222) */
 export type Announced = Rec & { readonly kind: 'Announced'; readonly word: CibWord; readonly from: NodeId }
 
 /**
  * Asks the runtime to run an agent. A stop or demotion first ends a running recurring operation of the same resource. The task
  * `settle` is a repeated stop of a stopped resource (see `cluster/recovery`), and is not reported to other nodes.
- * (spec/cluster/messages.mu:219)
+ * (spec/cluster/messages.mu:226)
  */
 export type Run = Rec & { readonly kind: 'Run'; readonly job: Job; readonly notice: Notice | null }
 
-/** The result of `RunAgent`. (spec/cluster/messages.mu:221) */
+/** The result of `RunAgent`. (spec/cluster/messages.mu:228) */
 export type Ended = Rec & { readonly kind: 'Ended'; readonly job: Job; readonly ending: Ending }
 
 /**
  * Comes before the `AgentExited` of a stop whose agent asks for settling stops.
- * (spec/cluster/messages.mu:223)
+ * (spec/cluster/messages.mu:230)
  */
 export type Settles = Rec & { readonly kind: 'Settles'; readonly job: Job }
 
 /**
  * At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
- * other parameters than the stored CIB has. (spec/cluster/messages.mu:226)
+ * other parameters than the stored CIB has. (spec/cluster/messages.mu:233)
  */
 export type Inherited = Rec & { readonly kind: 'Inherited'; readonly probes: SortedMap<Job, boolean> }
 
 /**
  * Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
- * (spec/cluster/messages.mu:228)
+ * (spec/cluster/messages.mu:235)
  */
 export type CompareParameters = Rec & { readonly kind: 'CompareParameters'; readonly job: Job }
 
-/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. (spec/cluster/messages.mu:230) */
+/** The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`. (spec/cluster/messages.mu:237) */
 export type ParametersCompared = Rec & {
   readonly kind: 'ParametersCompared'
   readonly job: Job
@@ -276,55 +287,65 @@ export type ParametersCompared = Rec & {
 /**
  * Submits a request. The runtime's ids are above 0. The request is sent again on each new ring until it is answered or withdrawn,
  * unless it is valid for one ring only (`isPerishable` in `cluster/replication`).
- * (spec/cluster/messages.mu:233)
+ * (spec/cluster/messages.mu:240)
  */
 export type Ask = Rec & { readonly kind: 'Ask'; readonly id: number; readonly order: Order }
 
 /**
  * The answer to `SubmitRequest`. `done` means that all members have applied the request.
- * (spec/cluster/messages.mu:235)
+ * (spec/cluster/messages.mu:242)
  */
 export type Answer = Rec & { readonly kind: 'Answer'; readonly id: number; readonly done: boolean }
 
-/** Withdraws an unanswered request. (spec/cluster/messages.mu:237) */
+/** Withdraws an unanswered request. (spec/cluster/messages.mu:244) */
 export type Withdraw = Rec & { readonly kind: 'Withdraw'; readonly id: number }
 
-/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:239) */
+/** The time in seconds, given periodically so that failures expire. (spec/cluster/messages.mu:246) */
 export type Clock = Rec & { readonly kind: 'Clock'; readonly now: number }
 
-/** Asks the runtime for the local time. `ClockRead` is the answer. (spec/cluster/messages.mu:241) */
+/** Asks the runtime for the local time. `ClockRead` is the answer. (spec/cluster/messages.mu:248) */
 export type ReadClock = Rec & { readonly kind: 'ReadClock' }
 
-/** spec/cluster/messages.mu:242 */
+/** spec/cluster/messages.mu:249 */
 export type ClockRead = Rec & { readonly kind: 'ClockRead'; readonly reading: LocalTime }
 
-/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:245) */
+/** A clean shutdown was not possible, and the node leaves regardless. (spec/cluster/messages.mu:252) */
 export type ShutdownEscalated = Rec & { readonly kind: 'ShutdownEscalated' }
 
-/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:247) */
+/** The cluster reports this node as fenced, although it still runs. (spec/cluster/messages.mu:254) */
 export type FencedAlive = Rec & { readonly kind: 'FencedAlive' }
 
 /**
  * After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
- * (spec/cluster/messages.mu:249)
+ * (spec/cluster/messages.mu:256)
  */
 export type TicketStopped = Rec & { readonly kind: 'TicketStopped'; readonly ticket: string }
 
-/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:252) */
+/** To replication, at startup: the CIB to use if none is stored. (spec/cluster/messages.mu:259) */
 export type FirstCib = Rec & { readonly kind: 'FirstCib'; readonly cluster: Cluster }
 
-/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:254) */
+/** From replication, at startup: the stored CIB. (spec/cluster/messages.mu:261) */
 export type Loaded = Rec & { readonly kind: 'Loaded'; readonly cluster: Cluster }
 
 /**
  * From replication, before `Synchronized`: the new ring uses this version of the protocol.
- * (spec/cluster/messages.mu:256)
+ * (spec/cluster/messages.mu:263)
  */
 export type ProtocolAgreed = Rec & { readonly kind: 'ProtocolAgreed'; readonly protocol: number }
 
 /**
+ * From replication, before `Synchronized`: the stored state was of another cluster. If this daemon was `established` in that one, what
+ * it knows of the other machines still holds. (spec/cluster/messages.mu:266)
+ */
+export type StateSetAside = Rec & {
+  readonly kind: 'StateSetAside'
+  readonly revision: Revision
+  readonly established: boolean
+}
+
+/**
  * From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
- * this node's previous configuration. (spec/cluster/messages.mu:259)
+ * this node's previous configuration. (spec/cluster/messages.mu:269)
  */
 export type Synchronized = Rec & {
   readonly kind: 'Synchronized'
@@ -334,29 +355,29 @@ export type Synchronized = Rec & {
 
 /**
  * From the controller: all members also have the same status, so requests can be applied. It is repeated when quorum changes.
- * (spec/cluster/messages.mu:261)
+ * (spec/cluster/messages.mu:271)
  */
 export type Serving = Rec & { readonly kind: 'Serving'; readonly quorate: boolean }
 
-/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:263) */
+/** From replication: the configuration has changed on the current ring. (spec/cluster/messages.mu:273) */
 export type Reconfigured = Rec & {
   readonly kind: 'Reconfigured'
   readonly cluster: Cluster
   readonly changed: SortedSet<string>
 }
 
-/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:265) */
+/** From replication: apply a request that does not change the configuration. (spec/cluster/messages.mu:275) */
 export type Obey = Rec & { readonly kind: 'Obey'; readonly order: Order; readonly from: NodeId }
 
 /**
  * From the leases: the granted tickets. The value is true for a ticket on standby.
- * (spec/cluster/messages.mu:267)
+ * (spec/cluster/messages.mu:277)
  */
 export type TicketsAre = Rec & { readonly kind: 'TicketsAre'; readonly tickets: SortedMap<string, boolean> }
 
 /**
  * From the attributes: the transient attributes that the scheduler sees, by node and name.
- * (spec/cluster/messages.mu:269)
+ * (spec/cluster/messages.mu:279)
  */
 export type AttributesAre = Rec & {
   readonly kind: 'AttributesAre'
@@ -365,13 +386,13 @@ export type AttributesAre = Rec & {
 
 /**
  * To the fence scheduler: all fencing that the transition waits for. It replaces the previous set.
- * (spec/cluster/messages.mu:271)
+ * (spec/cluster/messages.mu:281)
  */
 export type FencingNeeded = Rec & { readonly kind: 'FencingNeeded'; readonly requests: SortedMap<NodeId, Request> }
 
 /**
  * To the fence scheduler: an operator on node `origin` has asked to fence `node`.
- * (spec/cluster/messages.mu:273)
+ * (spec/cluster/messages.mu:283)
  */
 export type FencingOrdered = Rec & {
   readonly kind: 'FencingOrdered'
@@ -382,14 +403,14 @@ export type FencingOrdered = Rec & {
 
 /**
  * To the watchdog: this node has completed its shutdown and only has to exit. `vacant`: it leaves no resource active.
- * (spec/cluster/messages.mu:275)
+ * (spec/cluster/messages.mu:285)
  */
 export type Departing = Rec & { readonly kind: 'Departing'; readonly vacant: boolean }
 
 /**
  * To the executor: a new transition. `host` is this node's index in it, or -1 if the CIB lacks this node. `cluster` is the CIB that it
  * was computed from, at sequence number `place`, since the configuration may change again in the same step. The `deferred` actions are left
- * to a later transition. (spec/cluster/messages.mu:279)
+ * to a later transition. (spec/cluster/messages.mu:289)
  */
 export type Planned = Rec & {
   readonly kind: 'Planned'
@@ -402,23 +423,23 @@ export type Planned = Rec & {
 
 /**
  * To the executor: run an operation. `action` is its index in the transition, or -1 for an operation that the controller added.
- * (spec/cluster/messages.mu:281)
+ * (spec/cluster/messages.mu:291)
  */
 export type Execute = Rec & { readonly kind: 'Execute'; readonly job: Job; readonly action: number }
 
-/** spec/cluster/messages.mu:282 */
+/** spec/cluster/messages.mu:292 */
 export type CancelRecurring = Rec & { readonly kind: 'CancelRecurring'; readonly job: Job }
 
-/** From the executor: the result of an operation. (spec/cluster/messages.mu:284) */
+/** From the executor: the result of an operation. (spec/cluster/messages.mu:294) */
 export type Finished = Rec & { readonly kind: 'Finished'; readonly job: Job; readonly ending: Ending }
 
-/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:286) */
+/** To the executor: emit `ReadyToExit` once the running agents have ended. (spec/cluster/messages.mu:296) */
 export type Drain = Rec & { readonly kind: 'Drain' }
 
 /**
  * To `cluster/remote-nodes`: the satellites of the CIB, and those that may have active resources (`unclean`). `acting`: this partition
  * may fence. `wait`: the grace period. `redefined`: resource parameters have changed. After this signal, and after `RemoteFound` or
- * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:290)
+ * `RemoteLost`, no transition is computed until `Proceed`. (spec/cluster/messages.mu:300)
  */
 export type Expecting = Rec & {
   readonly kind: 'Expecting'
@@ -431,29 +452,29 @@ export type Expecting = Rec & {
 
 /**
  * To `cluster/remote-nodes`: a command for a satellite, which its parent forwards.
- * (spec/cluster/messages.mu:298)
+ * (spec/cluster/messages.mu:308)
  */
 export type Directed = Rec & { readonly kind: 'Directed'; readonly node: NodeId; readonly directive: Directive }
 
 /**
  * To `cluster/remote-nodes`: these satellites have been probed, and have stopped every resource that is not allowed on them.
- * (spec/cluster/messages.mu:300)
+ * (spec/cluster/messages.mu:310)
  */
 export type RemotesSettled = Rec & { readonly kind: 'RemotesSettled'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * From `cluster/remote-nodes`, like the rest below: every member of the ring runs a release that supports satellites in the CIB.
- * (spec/cluster/messages.mu:302)
+ * (spec/cluster/messages.mu:312)
  */
 export type AllKnowSatellites = Rec & { readonly kind: 'AllKnowSatellites' }
 
-/** A satellite has reported its whole state. (spec/cluster/messages.mu:304) */
+/** A satellite has reported its whole state. (spec/cluster/messages.mu:314) */
 export type RemoteFound = Rec & { readonly kind: 'RemoteFound'; readonly node: NodeId; readonly own: Own }
 
-/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:306) */
+/** A satellite's session has ended, so its state is no longer known. (spec/cluster/messages.mu:316) */
 export type RemoteLost = Rec & { readonly kind: 'RemoteLost'; readonly node: NodeId }
 
-/** The result of an operation on a satellite. (spec/cluster/messages.mu:308) */
+/** The result of an operation on a satellite. (spec/cluster/messages.mu:318) */
 export type RemoteRan = Rec & {
   readonly kind: 'RemoteRan'
   readonly node: NodeId
@@ -461,18 +482,18 @@ export type RemoteRan = Rec & {
   readonly ending: Ending
 }
 
-/** A satellite wants to shut down. (spec/cluster/messages.mu:310) */
+/** A satellite wants to shut down. (spec/cluster/messages.mu:320) */
 export type RemoteRetires = Rec & { readonly kind: 'RemoteRetires'; readonly node: NodeId }
 
 /**
  * These satellites may start resources on this ring, which must be stored in `seen` first.
- * (spec/cluster/messages.mu:312)
+ * (spec/cluster/messages.mu:322)
  */
 export type RemotesSeen = Rec & { readonly kind: 'RemotesSeen'; readonly nodes: SortedSet<NodeId> }
 
 /**
  * Transitions may be computed again. `without` lists the satellites in their grace period: actions that depend on them wait.
- * (spec/cluster/messages.mu:314)
+ * (spec/cluster/messages.mu:324)
  */
 export type Proceed = Rec & { readonly kind: 'Proceed'; readonly without: SortedSet<NodeId> }
 
@@ -625,6 +646,19 @@ export const CibWordShape: EnumShape = {
     },
     {
       name: 'Hands',
+      fields: [{ name: 'ring', shape: RingShape }, { name: 'configuration', shape: ConfigurationShape }],
+    },
+    {
+      name: 'Introduction',
+      fields: [
+        { name: 'ring', shape: RingShape },
+        { name: 'naming', shape: NamingShape },
+        { name: 'folder', shape: ProvenanceShape },
+        { name: 'revision', shape: RevisionShape },
+      ],
+    },
+    {
+      name: 'CibSupplied',
       fields: [{ name: 'ring', shape: RingShape }, { name: 'configuration', shape: ConfigurationShape }],
     },
     { name: 'KeepsAside', fields: [{ name: 'revisions', shape: { kind: 'list', of: RevisionShape } }] },
@@ -908,6 +942,13 @@ export const ProtocolAgreedShape: RecordShape = {
   fields: [{ name: 'protocol', shape: { kind: 'int' } }],
 }
 
+export const StateSetAsideShape: RecordShape = {
+  kind: 'record',
+  name: 'StateSetAside',
+  tag: true,
+  fields: [{ name: 'revision', shape: RevisionShape }, { name: 'established', shape: { kind: 'bool' } }],
+}
+
 export const SynchronizedShape: RecordShape = {
   kind: 'record',
   name: 'Synchronized',
@@ -1095,6 +1136,7 @@ export const ProceedShape: RecordShape = {
   fields: [{ name: 'without', shape: { kind: 'set', of: { kind: 'node' } } }],
 }
 
+const Seating$ = maker<Seating>('nodes', 'hosts')
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 
 /**
@@ -1104,7 +1146,7 @@ export const shutdownBarrierId: number = 0
 
 /**
  * The members whose daemon has started since another member called a device to reboot them.
- * (spec/cluster/messages.mu:78)
+ * (spec/cluster/messages.mu:81)
  */
 export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
   return setOf<NodeId>(
@@ -1114,31 +1156,41 @@ export function nodesBeingRebooted(reports: SortedMap<NodeId, Report>): SortedSe
   )
 }
 
-/** spec/cluster/messages.mu:316 */
+/** spec/cluster/messages.mu:326 */
 export function satellitesOf(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '316:96'))).map(([n, h]) => n),
+    pairs(cluster.hosts).filter(([n, h]) => isSatellite(itemAt(cluster.cib.nodes, h, '326:96'))).map(([n, h]) => n),
   )
 }
 
-/** spec/cluster/messages.mu:317 */
+/** spec/cluster/messages.mu:327 */
 export function ringNodesOf(cluster: Cluster): SortedSet<NodeId> {
   return without(keysOf(cluster.hosts), satellitesOf(cluster))
 }
 
-/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:320) */
+/** spec/cluster/messages.mu:328 */
+export function mappingOf(cluster: Cluster): Seating {
+  return Seating$({ nodes: cluster.cib.nodes, hosts: cluster.hosts })
+}
+
+/** spec/cluster/messages.mu:329 */
+export function withMapping(cluster: Cluster, now: Seating): Cluster {
+  return alter(cluster, { hosts: now.hosts, cib: alter(cluster.cib, { nodes: now.nodes }) })
+}
+
+/** The order of sequence numbers: by ring id, then by index. (spec/cluster/messages.mu:333) */
 export function precedes(one: Place, other: Place): boolean {
   return one.ring.seq !== other.ring.seq
     ? one.ring.seq < other.ring.seq
     : one.ring.rep !== other.ring.rep ? one.ring.rep < other.ring.rep : one.index < other.index
 }
 
-/** A boolean as the value of an attribute. (spec/cluster/messages.mu:326) */
+/** A boolean as the value of an attribute. (spec/cluster/messages.mu:339) */
 export function booleanValue(on: boolean): Value {
   return Value$({ text: on ? 'true' : 'false', truth: on, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:330) */
+/** Adds the transient attributes to the nodes of a CIB. (spec/cluster/messages.mu:343) */
 export function withTransientAttributes(
   given2: Cluster,
   written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -1150,8 +1202,8 @@ export function withTransientAttributes(
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          withAttributes(itemAt(given2.cib.nodes, h, '333:44'), valueAt(written, n, '333:64')),
-          '333:5',
+          withAttributes(itemAt(given2.cib.nodes, h, '346:44'), valueAt(written, n, '346:64')),
+          '346:5',
         ),
       }),
     })

@@ -74,12 +74,15 @@ export type Snapshot = Rec & {
 
 /**
  * The CIB's view of the nodes. `names` maps their ids to their names. `gone` holds the absent nodes that are known to run no
- * resources. (spec/cluster/nodelist.mu:23)
+ * resources. `active` holds the nodes that were seen and may run some, even unmanaged ones. `started`: the startup wait is over.
+ * (spec/cluster/nodelist.mu:23)
  */
 export type Roster = Rec & {
   readonly quorate: boolean
+  readonly started: boolean
   readonly names: SortedMap<NodeId, string>
   readonly gone: SortedSet<NodeId>
+  readonly active: SortedSet<NodeId>
 }
 
 /**
@@ -154,8 +157,10 @@ export const RosterShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'quorate', shape: { kind: 'bool' } },
+    { name: 'started', shape: { kind: 'bool' } },
     { name: 'names', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } } },
     { name: 'gone', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'active', shape: { kind: 'set', of: { kind: 'node' } } },
   ],
 }
 
@@ -555,7 +560,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: 'fbd102167ee707f7e0b6f1d423929fcfeff7353c6cffeb3622771f3bf700b176',
+  hash: '958ba6f480442def06806f915e417964a0fb73ca59059381f119646c1e8dfdc7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'dbc4162d1bf4e1a4869df783aa28bcbac4740e7c1bd1e7d3c950f8612176fcb3',
+  hash: '88dc62dae85e36a1f505ab45b6aaf29a2ac45dccb72ea12934752fd12c8103da',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -13,8 +13,11 @@ import {
   get,
   has,
   includes,
+  intersect,
   keepKeys,
+  keepPairs,
   keysOf,
+  mapValues,
   merge,
   only,
   pairs,
@@ -22,7 +25,9 @@ import {
   size,
   subset,
   take,
+  toSet,
   union,
+  valuesOf,
   without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
@@ -42,6 +47,18 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, set
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type Content, type Edit, type HistoryEntry, noEdits, tookEffect, withEditLogged } from '../cluster/edits.ts'
 import {
+  type Naming,
+  NamingShape,
+  type NodeName,
+  NodeNameShape,
+  type NodelistFile,
+  type Rejection,
+  agreedNames,
+  allWitnessed,
+  reconciled,
+  rejections,
+} from '../cluster/identity.ts'
+import {
   type Announce,
   AnnounceShape,
   type Announced,
@@ -54,6 +71,8 @@ import {
   type Cluster,
   type Configuration,
   ConfigurationShape,
+  type Drain,
+  DrainShape,
   type FirstCib,
   FirstCibShape,
   type Loaded,
@@ -68,14 +87,19 @@ import {
   ReconfiguredShape,
   type Serving,
   ServingShape,
+  type StateSetAside,
+  StateSetAsideShape,
   type Synchronized,
   SynchronizedShape,
   type Withdraw,
   WithdrawShape,
   booleanValue,
+  mappingOf,
   ringNodesOf,
+  satellitesOf,
+  withMapping,
 } from '../cluster/messages.ts'
-import { type Amend, AmendShape } from '../cluster/nodelist.ts'
+import { type Amend, AmendShape, type RosterIs, RosterIsShape } from '../cluster/nodelist.ts'
 import {
   type Acknowledged,
   AcknowledgedShape,
@@ -86,6 +110,36 @@ import {
   type Superseded,
   SupersededShape,
 } from '../cluster/properties.ts'
+import {
+  type Home,
+  HomeShape,
+  type Provenance,
+  ProvenanceShape,
+  fitOf,
+  hasCib,
+  hasMoved,
+  related,
+  rightful,
+} from '../cluster/provenance.ts'
+import {
+  type CibWanted,
+  CibWantedShape,
+  type Described,
+  DescribedShape,
+  type Description,
+  DescriptionShape,
+  type HomeLoaded,
+  HomeLoadedShape,
+  type NodesCorrected,
+  NodesCorrectedShape,
+  type SaveHome,
+  SaveHomeShape,
+  type SupplyCib,
+  SupplyCibShape,
+  type TurnedAway,
+  TurnedAwayShape,
+  namesIn,
+} from '../cluster/replication/introductions.ts'
 import {
   type CheckSpace,
   CheckSpaceShape,
@@ -103,9 +157,9 @@ import {
   changesConfiguration,
   largestUncheckedEdit,
 } from '../cluster/replication/storage.ts'
-import { type Revision, RevisionShape, descends, extended, older } from '../cluster/revisions.ts'
-import { type Seating, withNodesChanged } from '../cluster/roster.ts'
-import { protocolVersion } from '../cluster/versions.ts'
+import { type Revision, RevisionShape, descends, extended, older, unused } from '../cluster/revisions.ts'
+import { withNodesChanged } from '../cluster/roster.ts'
+import { identityProtocol, protocolVersion } from '../cluster/versions.ts'
 import { type Block, type Rule, type Value, boolValue, emptyContext, merged } from '../policy/values.ts'
 import {
   type Regular,
@@ -117,6 +171,7 @@ import {
   type Transitional,
   TransitionalShape,
 } from '../totem/types.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.ts'
 
 /**
  * Replicates the configuration and orders requests, in the role of pacemaker-based.
@@ -128,6 +183,7 @@ import {
  * On a new ring, each member multicasts its revision (`RevisionOffer`). Unless all have the same, the member with the newest sends its
  * configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
  * there is a conflict: the member preserves the loser on disk and reports it (`ConflictReport`).
+ * `cluster/replication/introductions` first excludes the configurations of other clusters, and corrects the nodes of every CIB.
  *
  * A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
  * and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
@@ -144,29 +200,29 @@ import {
  */
 
 const file = 'spec/cluster/replication.mu'
-const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
+const { int, itemAt, max, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
- * them. (spec/cluster/replication.mu:39)
+ * them. (spec/cluster/replication.mu:42)
  */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** From the store, at startup. (spec/cluster/replication.mu:43) */
+/** From the store, at startup. (spec/cluster/replication.mu:46) */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** To the store. (spec/cluster/replication.mu:45) */
+/** To the store. (spec/cluster/replication.mu:48) */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
  * To the runtime, on each new ring: make this losing configuration available to the operator.
- * (spec/cluster/replication.mu:47)
+ * (spec/cluster/replication.mu:50)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
  * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
- * (spec/cluster/replication.mu:50)
+ * (spec/cluster/replication.mu:53)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
@@ -178,7 +234,7 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:73)
+ * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:81)
  */
 export type Pending = Rec & {
   readonly order: Order
@@ -190,7 +246,7 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:83) */
+/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:91) */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean; readonly protocol: number }
 
 export const StoredShape: RecordShape = {
@@ -262,14 +318,16 @@ const Block$ = maker<Block>('rule', 'values')
 const Retire$ = maker<Order>('kind')
 const Barrier$ = maker<Order>('kind')
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
+const HomeLoaded$ = maker<HomeLoaded>('kind', 'home')
 const Ring$ = maker<Ring>('rep', 'seq')
 const SpaceReport$ = maker<CibWord>('kind', 'ring', 'asker', 'id', 'enough')
 const Announce$ = maker<Announce>('kind', 'word')
 const Applied$ = maker<CibWord>('kind', 'asker', 'id')
 const NotStored$ = maker<CibWord>('kind', 'ring', 'asker', 'id')
+const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported', 'edits')
+const CibSupplied$ = maker<CibWord>('kind', 'ring', 'configuration')
 const Loaded$ = maker<Loaded>('kind', 'cluster')
 const Revision$ = maker<Revision>('ring', 'epoch')
-const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'defined', 'imported', 'edits')
 const HasDigest$ = maker<CibWord>('kind', 'ring', 'digest')
 const Offers$ = maker<CibWord>('kind', 'ring', 'revision', 'served', 'protocol')
 const Offer$ = maker<Offer>('revision', 'served', 'protocol')
@@ -278,13 +336,21 @@ const Hands$ = maker<CibWord>('kind', 'ring', 'configuration')
 const RequestKey$ = maker<RequestKey>('ring', 'asker', 'id')
 const CheckSpace$ = maker<CheckSpace>('kind', 'request', 'bytes')
 const InForce$ = maker<InForce>('kind', 'ring', 'revision')
+const Drain$ = maker<Drain>('kind')
 const Answer$ = maker<Answer>('kind', 'id', 'done')
 const Pending$ = maker<Pending>('order', 'base', 'waiting', 'revision', 'unchecked', 'repeated', 'refused')
-const Seating$ = maker<Seating>('nodes', 'hosts')
 const DiskReport$ = maker<CibWord>('kind', 'ring', 'full')
 const SpaceWanted$ = maker<CibWord>('kind', 'ring', 'id', 'bytes')
 const CheckStored$ = maker<CheckStored>('kind', 'request')
 const NoSpace$ = maker<NoSpace>('kind', 'id', 'node', 'refused')
+const SaveHome$ = maker<SaveHome>('kind', 'home')
+const Naming$ = maker<Naming>('file', 'witnessed', 'established')
+const Introduction$ = maker<CibWord>('kind', 'ring', 'naming', 'folder', 'revision')
+const TurnedAway$ = maker<TurnedAway>('kind', 'node', 'why')
+const CibWanted$ = maker<CibWanted>('kind')
+const StateSetAside$ = maker<StateSetAside>('kind', 'revision', 'established')
+const NodesCorrected$ = maker<NodesCorrected>('kind', 'before', 'after', 'dropped')
+const Revised$ = maker<Revised>('kind', 'revision', 'parent')
 const Stored$ = maker<Stored>('current', 'discarded')
 const SaveCib$ = maker<SaveCib>('kind', 'stored')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
@@ -294,37 +360,37 @@ const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
 const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
 const Obey$ = maker<Obey>('kind', 'order', 'from')
 const Unchanged$ = maker<Content>('kind')
-const Revised$ = maker<Revised>('kind', 'revision', 'parent')
 const Stale$ = maker<Stale>('kind', 'id')
 const Acknowledged$ = maker<Acknowledged>('kind', 'revision')
 const Reconfigured$ = maker<Reconfigured>('kind', 'cluster', 'changed')
+const Provenance$ = maker<Provenance>('cluster', 'holding', 'fit', 'firstCib', 'nodes')
 
 export const mostDiscarded: number = 8
 
 /**
  * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
- * (spec/cluster/replication.mu:53)
+ * (spec/cluster/replication.mu:56)
  */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:54 */
+/** spec/cluster/replication.mu:57 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:86) */
+/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:94) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '89:13')
+    const h = valueAt(cluster.hosts, n, '97:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '90:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '98:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -332,10 +398,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '91:84').permanent,
+              itemAt(cluster.cib.nodes, h, '99:84').permanent,
             ),
           }),
-          '90:5',
+          '98:5',
         ),
       }),
     })
@@ -343,16 +409,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:97) */
+/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:105) */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '101:28').permanent, emptyContext), 'standby', false)
+      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '109:28').permanent, emptyContext), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:105) */
+/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:113) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -360,7 +426,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:113) */
+/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:121) */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -374,13 +440,13 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
 
 /**
  * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/replication.mu:120)
+ * (spec/cluster/replication.mu:128)
  */
 export function isPerishable(order: Order): boolean {
   return order.kind === 'LeaseTicket' || order.kind === 'ConfirmFenced' || order.kind === 'Fence'
 }
 
-/** spec/cluster/replication.mu:123 */
+/** spec/cluster/replication.mu:131 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -391,6 +457,7 @@ export interface CibStoreConfig {}
 
 export interface CibStoreState {
   readonly stored: Stored | null
+  readonly recordedHome: Home | null
   readonly armed: SortedSet<Named>
 }
 
@@ -402,6 +469,7 @@ type CibStoreWork = Work<CibStoreConfig, CibStoreState>
 function freshOfCibStore(): CibStoreState {
   return {
     stored: null,
+    recordedHome: null,
     armed: emptySet(),
   }
 }
@@ -410,6 +478,7 @@ function freshOfCibStore(): CibStoreState {
 function copyOfCibStore(state: CibStoreState): Open<CibStoreState> {
   return {
     stored: state.stored,
+    recordedHome: state.recordedHome,
     armed: state.armed,
   }
 }
@@ -418,20 +487,31 @@ function copyOfCibStore(state: CibStoreState): Open<CibStoreState> {
 function reactOfCibStore(name: string): Reaction<CibStoreWork> {
   return match<string, Reaction<CibStoreWork>>(name)
     .with('start', () => x => onStart(x))
+    .with('SaveHome', () => (x, { body }) => onSaveHome(x, body as SaveHome))
     .with('SaveCib', () => (x, { body }) => onSaveCib(x, body as SaveCib))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:61 */
+/** spec/cluster/replication.mu:65 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
+  const home = state.recordedHome
+  if (home !== null) {
+    x.emit(HomeLoaded$({ kind: 'HomeLoaded', home }))
+  } else {}
 }
 
-/** spec/cluster/replication.mu:62 */
+/** spec/cluster/replication.mu:69 */
+function onSaveHome(x: CibStoreWork, { home }: SaveHome): void {
+  const { state } = x
+  state.recordedHome = x.wrote(0, home)
+}
+
+/** spec/cluster/replication.mu:70 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
-  state.stored = x.wrote(0, now)
+  state.stored = x.wrote(1, now)
 }
 
 const settingsOfCibStore: Settings<CibStoreConfig> = {
@@ -441,12 +521,14 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 62, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'assign', file, line: 69, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
+  /* 1 */ { kind: 'assign', file, line: 70, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
   state: [
     { name: 'stored', shape: { kind: 'option', of: StoredShape }, durable: true },
+    { name: 'recordedHome', shape: { kind: 'option', of: HomeShape }, durable: true },
   ],
   fresh: freshOfCibStore,
   react: reactOfCibStore,
@@ -455,21 +537,25 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 
 /**
  * The disk. It is a separate machine so that models can replace it with one that fails.
- * (spec/cluster/replication.mu:57)
+ * (spec/cluster/replication.mu:60)
  */
-export const CibStore: Machine<CibStoreConfig, CibStoreState, { hears: SaveCib, emits: CibLoaded, messages: never }> = {
+export const CibStore: Machine<CibStoreConfig, CibStoreState, {
+  hears: SaveHome | SaveCib,
+  emits: CibLoaded | HomeLoaded,
+  messages: never,
+}> = {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: 'ad5b5e6e546aec91a52add332dc229ed7a462379a835230423595dae445408fe',
+  hash: '1ff81c78355c63eec51d135feee2e811a7125cd7a7cde466dba5f736fbff7326',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
   timers: [],
   receives: [],
-  hears: [SaveCibShape],
+  hears: [SaveHomeShape, SaveCibShape],
   sends: [],
-  emits: [CibLoadedShape],
+  emits: [CibLoadedShape, HomeLoadedShape],
   sites: sitesOfCibStore,
   rules: rulesOfCibStore,
   configure: (self, given) => configure(settingsOfCibStore, self, given),
@@ -519,6 +605,24 @@ export interface ReplicatorState {
   readonly diskFull: boolean
   /** The members that have reported a full disk on this ring. */
   readonly fullDisks: SortedSet<NodeId>
+  readonly description: Description | null
+  readonly home: Home | null
+  /** These two are as in `Naming`. While a ring acts, all its members have witnessed the same. */
+  readonly established: boolean
+  readonly witnessed: SortedMap<NodeId, NodeName>
+  /** The members' introductions on this ring. */
+  readonly namings: SortedMap<NodeId, Naming>
+  readonly folders: SortedMap<NodeId, Provenance>
+  readonly revisions: SortedMap<NodeId, Revision>
+  /** The agreed names. There are none on a ring of an earlier protocol. */
+  readonly names: SortedMap<NodeId, NodeName>
+  /** The members that the CIB must have. With a dynamic nodelist, `cluster/nodelist` adds them instead. */
+  readonly joining: SortedSet<NodeId>
+  /** The members whose revisions do not count. */
+  readonly outsiders: SortedSet<NodeId>
+  /** The ring waits for `SupplyCib`, and has the quorum for it. */
+  readonly wantsCib: boolean
+  readonly hasQuorum: boolean
   readonly armed: SortedSet<Named>
 }
 
@@ -543,6 +647,18 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     writable: false,
     diskFull: false,
     fullDisks: emptySet<NodeId>(),
+    description: null,
+    home: null,
+    established: false,
+    witnessed: emptyMap<NodeId, NodeName>(),
+    namings: emptyMap<NodeId, Naming>(),
+    folders: emptyMap<NodeId, Provenance>(),
+    revisions: emptyMap<NodeId, Revision>(),
+    names: emptyMap<NodeId, NodeName>(),
+    joining: emptySet<NodeId>(),
+    outsiders: emptySet<NodeId>(),
+    wantsCib: false,
+    hasQuorum: false,
     armed: emptySet(),
   }
 }
@@ -564,6 +680,18 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     writable: state.writable,
     diskFull: state.diskFull,
     fullDisks: state.fullDisks,
+    description: state.description,
+    home: state.home,
+    established: state.established,
+    witnessed: state.witnessed,
+    namings: state.namings,
+    folders: state.folders,
+    revisions: state.revisions,
+    names: state.names,
+    joining: state.joining,
+    outsiders: state.outsiders,
+    wantsCib: state.wantsCib,
+    hasQuorum: state.hasQuorum,
     armed: state.armed,
   }
 }
@@ -586,6 +714,11 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('DiskChanged', () => (x, { body }) => onDiskChanged(x, body as DiskChanged))
     .with('SpaceChecked', () => (x, { body }) => onSpaceChecked(x, body as SpaceChecked))
     .with('StoredChecked', () => (x, { body }) => onStoredChecked(x, body as StoredChecked))
+    .with('HomeLoaded', () => (x, { body }) => onHomeLoaded(x, body as HomeLoaded))
+    .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
+    .with('Described', () => (x, { body }) => onDescribed(x, body as Described))
+    .with('RosterIs', () => (x, { body }) => onRosterIs(x, body as RosterIs))
+    .with('SupplyCib', () => (x, { body }) => onSupplyCib(x, body as SupplyCib))
     .with('CibLoaded', () => (x, { body }) => onCibLoaded(x, body as CibLoaded))
     .with('FirstCib', () => (x, { body }) => onFirstCib(x, body as FirstCib))
     .with('Transitional', () => x => onTransitional(x))
@@ -596,7 +729,9 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
       [
         'HasDigest',
         'Offers',
+        'Introduction',
         'Hands',
+        'CibSupplied',
         'KeepsAside',
         'Asked',
         'Applied',
@@ -618,9 +753,9 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu:45 */
 function onDiskChanged(x: ReplicatorWork, { full }: DiskChanged): void {
   const { state } = x
-  if (!x.asked(41, full !== state.diskFull)) return x.refuse(41) // the value is unchanged
-  state.diskFull = x.wrote(42, full)
-  if (x.asked(43, size(state.replicas) !== 0)) {
+  if (!x.asked(73, full !== state.diskFull)) return x.refuse(73) // the value is unchanged
+  state.diskFull = x.wrote(74, full)
+  if (x.asked(75, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
 }
@@ -636,8 +771,8 @@ function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): v
 /** spec/cluster/replication/storage.mu:88 */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(44, same(request.ring, state.synced))) return x.refuse(44) // the input is from an earlier ring
-  if (x.asked(45, stored)) {
+  if (!x.asked(76, same(request.ring, state.synced))) return x.refuse(76) // the input is from an earlier ring
+  if (x.asked(77, stored)) {
     x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
   } else {
     x.emit(Announce$({
@@ -647,23 +782,83 @@ function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked):
   }
 }
 
-/** spec/cluster/replication.mu:169 */
+/** spec/cluster/replication/introductions.mu:61 */
+function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
+  const { state } = x
+  state.home = x.wrote(78, stored)
+}
+
+/** spec/cluster/replication/introductions.mu:62 */
+function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
+  const { state } = x
+  if (x.asked(79, state.description !== null)) {
+    state.hasQuorum = x.wrote(80, quorate)
+  }
+}
+
+/** spec/cluster/replication/introductions.mu:65 */
+function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
+  const { self, state } = x
+  state.description = x.wrote(81, now)
+  if (x.asked(82, state.established)) {
+    recordHome(x)
+  }
+  if (x.asked(
+    83,
+    has(state.namings, self) &&
+      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:68:28').file, ownFile(x, now)),
+  )) {
+    introduce(x)
+  }
+}
+
+/** spec/cluster/replication/introductions.mu:70 */
+function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
+  const { state } = x
+  if (!x.asked(84, state.description !== null)) return x.refuse(84) // names are taken as given
+  state.witnessed = x.wrote(85, keepKeys(state.witnessed, roster.active))
+  // the cluster is starting, or its home is recorded
+  if (!x.asked(86, roster.quorate && roster.started && !state.established)) return x.refuse(86)
+  state.established = x.wrote(87, true)
+  recordHome(x)
+}
+
+/** spec/cluster/replication/introductions.mu:163 */
+function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
+  const { state } = x
+  // the ring has a CIB, or cannot change it
+  if (!x.asked(88, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(88)
+  const supplied = Configuration$({
+    cluster,
+    lineage: List.of<Revision>(next(x)),
+    standby: emptyMap<NodeId, boolean>(),
+    defined: emptyMap<string, Revision>(),
+    imported: null,
+    edits: noEdits,
+  })
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: CibSupplied$({ kind: 'CibSupplied', ring: state.synced, configuration: supplied }),
+  }))
+}
+
+/** spec/cluster/replication.mu:179 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(46, stored !== null)) return x.refuse(46) // no CIB is stored, so the initial one applies
+  if (!x.asked(89, stored !== null)) return x.refuse(89) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(47, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(48, stored.discarded)
+    state.loaded = x.wrote(90, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(91, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
-/** spec/cluster/replication.mu:175 */
+/** spec/cluster/replication.mu:185 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(49, size(state.loaded) === 0)) return x.refuse(49) // a stored CIB was loaded
+  if (!x.asked(92, size(state.loaded) === 0)) return x.refuse(92) // a stored CIB was loaded
   state.loaded = x.wrote(
-    50,
+    93,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -677,27 +872,28 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:197 */
+/** spec/cluster/replication.mu:207 */
 function onTransitional(x: ReplicatorWork): void {
-  x.become(51, 'Syncing')
+  x.become(94, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:198 */
+/** spec/cluster/replication.mu:208 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(52, 'Syncing')
-  state.synced = x.wrote(53, ring)
-  state.replicas = x.wrote(54, members)
-  state.offers = x.wrote(55, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(56, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(57, emptyMap<NodeId, List<Revision>>())
-  state.fullDisks = x.wrote(58, emptySet<NodeId>())
+  x.become(95, 'Syncing')
+  state.synced = x.wrote(96, ring)
+  state.replicas = x.wrote(97, members)
+  state.offers = x.wrote(98, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(99, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(100, emptyMap<NodeId, List<Revision>>())
+  state.fullDisks = x.wrote(101, emptySet<NodeId>())
+  forgetIntroductions(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(59, isPerishable(p.order))) {
+    if (x.asked(102, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        60,
+        103,
         put(
           state.pending,
           id,
@@ -708,112 +904,135 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:214 */
+/** spec/cluster/replication.mu:225 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(61, same(ring, state.synced))) return x.refuse(61) // the input is from an earlier ring
-  if (x.asked(62, state.diskFull)) {
+  if (!x.asked(104, same(ring, state.synced))) return x.refuse(104) // the input is from an earlier ring
+  if (x.asked(105, state.diskFull)) {
     reportDisk(x)
   }
-  if (x.asked(63, config.comparesDigests)) {
+  if (x.asked(106, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
     }))
   }
+  introduce(x)
   x.emit(Announce$({
     kind: 'Announce',
-    word: Offers$({ kind: 'Offers', ring, revision: revision(x), served: state.served, protocol: config.protocol }),
+    word: Offers$({
+      kind: 'Offers',
+      ring,
+      revision: offeredRevision(x),
+      served: state.served,
+      protocol: config.protocol,
+    }),
   }))
 }
 
-/** spec/cluster/replication.mu:223 */
+/** spec/cluster/replication.mu:235 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(64, same(ring, state.synced))) {
-        state.digests = x.wrote(65, put(state.digests, from2, digest))
+      if (x.asked(107, same(ring, state.synced))) {
+        state.digests = x.wrote(108, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(66, same(ring2, state.synced))) {
+      if (x.asked(109, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          67,
+          110,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(68, subset(state.replicas, keysOf(state.offers)))) return x.refuse(68)
-        state.protocol = x.wrote(69, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '229:21'))
+        if (!x.asked(111, subset(state.replicas, keysOf(state.offers)))) return x.refuse(111)
+        state.protocol = x.wrote(112, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '241:21'))
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
-        if (x.asked(70, allHaveIt(x))) {
-          adopt(x, configuration(x))
-        } else if (x.asked(71, self === newest(x))) {
+        const admitted = admitMembers(x)
+        if (x.asked(113, admitted && allHaveIt(x))) {
+          adopt(x, configuration(x), false)
+        } else if (x.asked(114, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(72, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(115, emptyMap<NodeId, Offer>())
+        break matched
+      }
+    }
+    if (msg.kind === 'Introduction') {
+      const { ring: ring3, naming, folder, revision: theirs2 } = msg
+      if (x.asked(116, same(ring3, state.synced) && has(naming.file.names, from2))) {
+        noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
-      const { ring: ring3, configuration: given2 } = msg
-      if (x.asked(73, same(ring3, state.synced))) {
-        adopt(x, given2)
+      const { ring: ring4, configuration: given2 } = msg
+      if (x.asked(117, same(ring4, state.synced) && !state.wantsCib)) {
+        adopt(x, given2, isForeignTo(x, from2))
+        break matched
+      }
+    }
+    if (msg.kind === 'CibSupplied') {
+      const { ring: ring5, configuration: given3 } = msg
+      if (x.asked(118, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(119, false)
+        adopt(x, given3, isForeignTo(x, from2))
         break matched
       }
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(74, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(120, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(75, state.phase === 'Accepting')) {
+      if (x.asked(121, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(76, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(122, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
-      const { ring: ring4, asker: asker2, id: id3 } = msg
-      if (x.asked(77, isOwnRequest(x, ring4, asker2, id3))) {
+      const { ring: ring6, asker: asker2, id: id3 } = msg
+      if (x.asked(123, isOwnRequest(x, ring6, asker2, id3))) {
         failForSpace(x, id3, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskReport') {
-      const { ring: ring5, full } = msg
-      if (x.asked(78, same(ring5, state.synced))) {
+      const { ring: ring7, full } = msg
+      if (x.asked(124, same(ring7, state.synced))) {
         state.fullDisks = x.wrote(
-          79,
+          125,
           full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
         )
         break matched
       }
     }
     if (msg.kind === 'SpaceWanted') {
-      const { ring: ring6, id: id4, bytes } = msg
-      if (x.asked(80, same(ring6, state.synced))) {
-        x.emit(CheckSpace$({ kind: 'CheckSpace', request: RequestKey$({ ring: ring6, asker: from2, id: id4 }), bytes }))
+      const { ring: ring8, id: id4, bytes } = msg
+      if (x.asked(126, same(ring8, state.synced))) {
+        x.emit(CheckSpace$({ kind: 'CheckSpace', request: RequestKey$({ ring: ring8, asker: from2, id: id4 }), bytes }))
         break matched
       }
     }
     if (msg.kind === 'SpaceReport') {
-      const { ring: ring7, asker: asker3, id: id5, enough } = msg
-      if (x.asked(81, isOwnRequest(x, ring7, asker3, id5))) {
+      const { ring: ring9, asker: asker3, id: id5, enough } = msg
+      if (x.asked(127, isOwnRequest(x, ring9, asker3, id5))) {
         countSpace(x, id5, from2, enough)
         break matched
       }
@@ -827,35 +1046,39 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:292)
+ * (spec/cluster/replication.mu:322)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(82, state.phase === 'Syncing')) {
+  if (x.asked(128, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(83, 'Accepting')
-  state.writable = x.wrote(84, quorate)
-  if (!x.asked(85, quorate)) return x.refuse(85) // nothing changes without quorum
-  state.served = x.wrote(86, true)
-  if (x.asked(87, revision(x).ring.seq === 0)) {
+  x.become(129, 'Accepting')
+  state.writable = x.wrote(130, quorate)
+  if (!x.asked(131, quorate)) return x.refuse(131) // nothing changes without quorum
+  state.served = x.wrote(132, true)
+  if (x.asked(133, revision(x).ring.seq === 0)) {
     store(x, alter(configuration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }))
   }
+  storeCorrection(x)
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:309 */
+/** spec/cluster/replication.mu:340 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(88, !has(keysOf(state.pending), id))) return x.refuse(88) // the request is already pending
-  if (x.asked(89, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (!x.asked(134, !has(keysOf(state.pending), id))) return x.refuse(134) // the request is already pending
+  if (x.asked(135, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
+    x.emit(Drain$({ kind: 'Drain' }))
+  }
+  if (x.asked(136, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    90,
+    137,
     put(
       state.pending,
       id,
@@ -870,29 +1093,25 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
       }),
     ),
   )
-  if (x.asked(91, state.phase === 'Accepting')) {
+  if (x.asked(138, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(92, isPerishable(order))) {
+  } else if (x.asked(139, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:322 */
+/** spec/cluster/replication.mu:354 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(93, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(140, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:448) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:480) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
-  const now = withNodesChanged(
-    Seating$({ nodes: before2.cluster.cib.nodes, hosts: before2.cluster.hosts }),
-    added,
-    removed,
-  )
-  const cluster = alter(before2.cluster, { hosts: now.hosts, cib: alter(before2.cluster.cib, { nodes: now.nodes }) })
-  revise(x, alter(before2, { cluster, standby: dropKeys(before2.standby, removed) }))
+  const cluster = withMapping(before2.cluster, withNodesChanged(mappingOf(before2.cluster), added, removed))
+  const now = correct(x, alter(before2, { cluster, standby: dropKeys(before2.standby, removed) }), emptySet<NodeId>())
+  revise(x, now)
 }
 
 /** spec/cluster/replication/storage.mu:50 */
@@ -990,31 +1209,226 @@ function failForSpace(x: ReplicatorWork, id: number, node: NodeId, refused: bool
   answer(x, id, false)
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:190) */
+/** spec/cluster/replication/introductions.mu:77 */
+function recordHome(x: ReplicatorWork): void {
+  const { state } = x
+  if (!x.asked(7, state.description !== null)) return // the value is unchanged
+  const own = state.description
+  if (own !== null) {
+    if (!x.asked(8, !same(state.home, own.home))) return // the value is unchanged
+    state.home = x.wrote(9, own.home)
+    x.emit(SaveHome$({ kind: 'SaveHome', home: own.home }))
+  } else {}
+}
+
+/** spec/cluster/replication/introductions.mu:103 */
+function forgetIntroductions(x: ReplicatorWork): void {
+  const { state } = x
+  state.namings = x.wrote(10, emptyMap<NodeId, Naming>())
+  state.folders = x.wrote(11, emptyMap<NodeId, Provenance>())
+  state.revisions = x.wrote(12, emptyMap<NodeId, Revision>())
+  state.names = x.wrote(13, emptyMap<NodeId, NodeName>())
+  state.outsiders = x.wrote(14, emptySet<NodeId>())
+  state.wantsCib = x.wrote(15, false)
+}
+
+/** spec/cluster/replication/introductions.mu:111 */
+function introduce(x: ReplicatorWork): void {
+  const { state } = x
+  if (!x.asked(16, state.description !== null)) return // names are taken as given
+  const own = state.description
+  if (own !== null) {
+    const naming = Naming$({ file: ownFile(x, own), witnessed: state.witnessed, established: state.established })
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: Introduction$({
+        kind: 'Introduction',
+        ring: state.synced,
+        naming,
+        folder: ownFolder(x, own),
+        revision: revision(x),
+      }),
+    }))
+  } else {}
+}
+
+/**
+ * A later introduction on the same ring follows a reload. One that arrives during the exchange of status counts from the next change.
+ * (spec/cluster/replication/introductions.mu:119)
+ */
+function noteIntroduction(
+  x: ReplicatorWork,
+  member: NodeId,
+  naming: Naming,
+  folder: Provenance,
+  theirs: Revision,
+): void {
+  const { state } = x
+  state.namings = x.wrote(17, put(state.namings, member, naming))
+  if (x.asked(18, !has(state.folders, member))) {
+    state.folders = x.wrote(19, put(state.folders, member, folder))
+    state.revisions = x.wrote(20, put(state.revisions, member, theirs))
+  }
+  // the CIB cannot change now
+  if (!x.asked(21, state.phase === 'Accepting' && state.writable && identifies(x))) return
+  agreeOnNames(x, configuration(x).cluster)
+  if (x.asked(22, !same(corrected(x, configuration(x), emptySet<NodeId>()), configuration(x)))) {
+    reviseCorrected(x, configuration(x))
+  }
+}
+
+/**
+ * Applies the rules to the complete round. Returns whether the members can go on to choose a configuration.
+ * (spec/cluster/replication/introductions.mu:131)
+ */
+function admitMembers(x: ReplicatorWork): boolean {
+  const { self, state } = x
+  if (x.asked(23, !identifies(x))) {
+    state.witnessed = x.wrote(24, dropKeys(state.witnessed, state.replicas))
+    state.wantsCib = x.wrote(
+      25,
+      state.folders.values.some(one => one.holding === 'LostCib' || hasMoved(one)) &&
+        state.offers.values.every(offer => offer.revision.ring.seq === 0),
+    )
+  } else {
+    const rejected = rejections(state.namings)
+    for (const [node, why] of pairs(rejected)) {
+      x.emit(TurnedAway$({ kind: 'TurnedAway', node, why }))
+    }
+    if (x.asked(26, has(rejected, self))) {
+      x.emit(Drain$({ kind: 'Drain' }))
+    }
+    if (x.asked(27, size(rejected) !== 0)) {
+      return false
+    }
+    state.witnessed = x.wrote(28, allWitnessed(state.namings))
+    const listed = max(
+      new List<number>(
+        state.namings.values.map(
+          m => size(new List<NodeId>(pairs(m.file.names).filter(([n, one2]) => !one2.satellite).map(([n, one2]) => n)))
+        ),
+      ),
+      'spec/cluster/replication/introductions.mu:143:20',
+    )
+    state.outsiders = x.wrote(
+      29,
+      without(
+        state.replicas,
+        rightful(
+          state.folders,
+          setOf<NodeId>(pairs(state.namings).filter(([n2, m2]) => m2.established).map(([n2, m2]) => n2)),
+          listed,
+        ),
+      ),
+    )
+    state.offers = x.wrote(
+      30,
+      mapValues(
+        state.offers,
+        (offer2, n3) => alter(offer2, {
+          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:145:45'),
+        }),
+      ),
+    )
+    state.wantsCib = x.wrote(31, same(state.outsiders, state.replicas))
+  }
+  if (x.asked(32, state.wantsCib)) {
+    x.emit(CibWanted$({ kind: 'CibWanted' }))
+  }
+  return !state.wantsCib
+}
+
+/**
+ * Preserves this node's configuration for the operator, and has the other machines forget what they stored with it.
+ * (spec/cluster/replication/introductions.mu:157)
+ */
+function setAside(x: ReplicatorWork): void {
+  const { state } = x
+  preserve(x, configuration(x))
+  x.emit(StateSetAside$({ kind: 'StateSetAside', revision: revision(x), established: state.established }))
+  recordHome(x)
+}
+
+/** spec/cluster/replication/introductions.mu:176 */
+function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
+  const { state } = x
+  if (!x.asked(33, identifies(x))) return // the ring takes the CIB's names as given
+  state.names = x.wrote(
+    34,
+    agreedNames(state.witnessed, new List<NodelistFile>(state.namings.values.map(m => m.file)), mappingOf(cluster)),
+  )
+  state.joining = x.wrote(35, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
+}
+
+/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:190) */
+function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
+  agreeOnNames(x, given2.cluster)
+  const now = corrected(x, given2, kept)
+  if (x.asked(36, !same(now, given2))) {
+    const before2 = namesIn(given2.cluster)
+    const after = namesIn(now.cluster)
+    x.emit(NodesCorrected$({
+      kind: 'NodesCorrected',
+      before: before2,
+      after,
+      dropped: without(
+        setOf<string>(given2.cluster.cib.nodes.items.map(one => one.name)),
+        toSet(concat(valuesOf(before2), valuesOf(after))),
+      ),
+    }))
+  }
+  return now
+}
+
+/**
+ * Stores a new CIB as the next revision. It cannot remove a node that may run resources.
+ * (spec/cluster/replication/introductions.mu:205)
+ */
+function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
+  const { state } = x
+  const now = correct(x, given2, intersect(keysOf(state.witnessed), keysOf(configuration(x).cluster.hosts)))
+  revise(x, now)
+}
+
+/**
+ * Stores the correction that the controller has used since the ring began.
+ * (spec/cluster/replication/introductions.mu:211)
+ */
+function storeCorrection(x: ReplicatorWork): void {
+  const now = corrected(x, configuration(x), emptySet<NodeId>())
+  if (!x.asked(37, !same(now, configuration(x)))) return // the stored CIB is right
+  x.emit(Revised$({ kind: 'Revised', revision: next(x), parent: revision(x) }))
+  store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
+}
+
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:200) */
 function store(x: ReplicatorWork, now: Configuration): void {
   const { state } = x
-  state.loaded = x.wrote(7, List.of<Configuration>(now))
+  state.loaded = x.wrote(38, List.of<Configuration>(now))
   x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
 }
 
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
  * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
- * (spec/cluster/replication.mu:275)
+ * (spec/cluster/replication.mu:299)
  */
-function adopt(x: ReplicatorWork, given2: Configuration): void {
+function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(8, !same(given2, before2))) {
+  if (x.asked(39, foreign)) {
+    setAside(x)
+    store(x, given2)
+  } else if (x.asked(40, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
     const conflict = !untraced && !descends(given2.lineage, revision(x))
-    if (x.asked(9, conflict)) {
-      state.discarded = x.wrote(10, take(concat(List.of<Configuration>(before2), state.discarded), mostDiscarded))
+    if (x.asked(41, conflict)) {
+      preserve(x, before2)
     }
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '281:45'),
+      new: itemAt(given2.lineage, 0, '308:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -1022,19 +1436,29 @@ function adopt(x: ReplicatorWork, given2: Configuration): void {
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(11, size(state.discarded) !== 0)) {
+  if (x.asked(42, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '286:53'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '313:53'))),
       }),
     }))
   }
-  x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(given2), changed: redefined(before2, given2) }))
+  const now = correct(x, given2, emptySet<NodeId>())
+  const changed = foreign
+    ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
+    : redefined(before2, given2)
+  x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(now), changed }))
 }
 
 /** spec/cluster/replication.mu:319 */
+function preserve(x: ReplicatorWork, loser: Configuration): void {
+  const { state } = x
+  state.discarded = x.wrote(43, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+}
+
+/** spec/cluster/replication.mu:351 */
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
@@ -1042,15 +1466,15 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: Asked$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '320:52').order,
-      base: valueAt(state.pending, id, '320:77').base,
+      order: valueAt(state.pending, id, '352:52').order,
+      base: valueAt(state.pending, id, '352:77').base,
     }),
   }))
 }
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:325)
+ * (spec/cluster/replication.mu:357)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -1060,21 +1484,21 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(12, allowed)) {
+      if (x.asked(44, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'Configure') {
       const { cluster, changed } = order
-      if (x.asked(13, allowed)) {
+      if (x.asked(45, allowed)) {
         replace(x, cluster, changed, base)
         break matched
       }
     }
     if (order.kind === 'SetStandby') {
       const { node, on } = order
-      if (x.asked(14, allowed)) {
+      if (x.asked(46, allowed)) {
         revise(
           x,
           alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
@@ -1084,80 +1508,80 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(15, !granted)) {
+      if (x.asked(47, !granted)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(16, allowed)) {
+      if (x.asked(48, allowed)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(17, allowed)) {
+  if (x.asked(49, allowed)) {
     reportApplied(x, id, order, from2)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(18, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(50, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    19,
-    put(state.pending, id, alter(valueAt(state.pending, id, '341:5'), { waiting: state.replicas })),
+    51,
+    put(state.pending, id, alter(valueAt(state.pending, id, '373:5'), { waiting: state.replicas })),
   )
-  if (x.asked(20, !same(revision(x), before2))) {
+  if (x.asked(52, !same(revision(x), before2))) {
     state.pending = x.wrote(
-      21,
-      put(state.pending, id, alter(valueAt(state.pending, id, '342:31'), { revision: revision(x) })),
+      53,
+      put(state.pending, id, alter(valueAt(state.pending, id, '374:31'), { revision: revision(x) })),
     )
   }
-  if (x.asked(22, order.kind === 'Revise')) {
+  if (x.asked(54, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      23,
-      put(state.pending, id, alter(valueAt(state.pending, id, '343:29'), { revision: revision(x) })),
+      55,
+      put(state.pending, id, alter(valueAt(state.pending, id, '375:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    24,
-    put(state.pending, id, alter(valueAt(state.pending, id, '344:5'), { refused: !accepted })),
+    56,
+    put(state.pending, id, alter(valueAt(state.pending, id, '376:5'), { refused: !accepted })),
   )
-  if (x.asked(25, !accepted && !valueAt(state.pending, id, '347:29').repeated)) {
+  if (x.asked(57, !accepted && !valueAt(state.pending, id, '379:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(26, !allowed)) {
+  if (x.asked(58, !allowed)) {
     answer(x, id, false)
   }
 }
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:355)
+ * (spec/cluster/replication.mu:387)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(27, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(59, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(28, size(results) === 0)) {
+  if (x.asked(60, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(29, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(30, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(61, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(62, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(31, edit.resolves)) {
+  if (x.asked(63, edit.resolves)) {
     forgetConflicts(x)
   }
-  revise(
+  reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '375:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '407:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -1168,43 +1592,43 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:388)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:420)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(32, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(64, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:396) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:428) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(33, valueAt(state.pending, id, '397:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '398:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(34, put(state.pending, id, alter(valueAt(state.pending, id, '399:5'), { waiting })))
-  if (x.asked(35, size(waiting) === 0)) {
+  if (!x.asked(65, valueAt(state.pending, id, '429:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '430:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(66, put(state.pending, id, alter(valueAt(state.pending, id, '431:5'), { waiting })))
+  if (x.asked(67, size(waiting) === 0)) {
     answer(x, id, true)
   }
 }
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:404)
+ * (spec/cluster/replication.mu:436)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '405:32').refused
-  if (x.asked(36, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '437:32').refused
+  if (x.asked(68, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '407:11').revision
+  const made = valueAt(state.pending, id, '439:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(37, done2 && made.epoch > 0)) {
+      if (x.asked(69, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({ kind: 'Acknowledged', revision: made }))
         break matched
       }
@@ -1214,14 +1638,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(38, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(70, dropKeys(state.pending, setOf<number>([id])))
   x.emit(Answer$({ kind: 'Answer', id, done: done2 }))
 }
 
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:419)
+ * (spec/cluster/replication.mu:451)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -1230,7 +1654,7 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
     setOf<string>(pairs(before2.defined).filter(([name2, at2]) => at2.epoch > base).map(([name2, at2]) => name2)),
   )
   forgetConflicts(x)
-  revise(
+  reviseCorrected(
     x,
     alter(redefining(x, cluster, touched), {
       standby: dropKeys(
@@ -1242,16 +1666,16 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:442 */
+/** spec/cluster/replication.mu:474 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(39, List.of<Configuration>())
-  state.conflicts = x.wrote(40, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(71, List.of<Configuration>())
+  state.conflicts = x.wrote(72, emptyMap<NodeId, List<Revision>>())
 }
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:460)
+ * (spec/cluster/replication.mu:488)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -1267,37 +1691,114 @@ function needsSpaceCheck({ config, state }: ReplicatorReading, edit: Edit): bool
     (size(state.fullDisks) !== 0 || edit.bytes > largestUncheckedEdit)
 }
 
-/** spec/cluster/replication.mu:166 */
+/**
+ * Omits the satellites that run no resources, of which there may be thousands.
+ * (spec/cluster/replication/introductions.mu:84)
+ */
+function ownFile(x: ReplicatorReading, own: Description): NodelistFile {
+  const needed = satellitesOf(configuration(x).cluster)
+  return alter(own.file, { names: keepPairs(own.file.names, (n, one) => !one.satellite || has(needed, n)) })
+}
+
+/** spec/cluster/replication/introductions.mu:88 */
+function ownFolder(x: ReplicatorReading, own: Description): Provenance {
+  const { state } = x
+  return Provenance$({
+    cluster: own.cluster,
+    holding: revision(x).epoch > 0
+      ? 'ChangedCib'
+      : revision(x).ring.seq > 0 ? 'FirstCibUsed' : own.damaged ? 'LostCib' : 'NoCib',
+    fit: fitOf(state.home, own.home, revision(x).ring.seq > 0 && !state.served ? own.named : ''),
+    firstCib: (state.home ?? own.home).firstCib,
+    nodes: ringNodesOf(configuration(x).cluster),
+  })
+}
+
+/**
+ * A ring of an earlier protocol compares only the offers, so a folder that has moved offers nothing.
+ * (spec/cluster/replication/introductions.mu:100)
+ */
+function offeredRevision(x: ReplicatorReading): Revision {
+  const { self, state } = x
+  const own = state.description
+  if (own !== null) {
+    if (hasMoved(ownFolder(x, own))) {
+      return unused(self)
+    }
+  }
+  {
+    return revision(x)
+  }
+}
+
+/** spec/cluster/replication/introductions.mu:116 */
+function identifies({ state }: ReplicatorReading): boolean {
+  return state.protocol >= identityProtocol && subset(state.replicas, keysOf(state.namings))
+}
+
+/**
+ * Whether this node's configuration is of another cluster than that of `sender`.
+ * (spec/cluster/replication/introductions.mu:153)
+ */
+function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
+  const { self, state } = x
+  return identifies(x) &&
+    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:154:29')) &&
+    (same(state.outsiders, state.replicas) ||
+      !related(
+        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:154:86'),
+        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:154:101'),
+      ))
+}
+
+/**
+ * A configuration with the agreed names, and with the `kept` nodes.
+ * (spec/cluster/replication/introductions.mu:183)
+ */
+function corrected({ state }: ReplicatorReading, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
+  if (size(state.names) === 0) {
+    return given2
+  }
+  return alter(given2, {
+    cluster: withMapping(
+      given2.cluster,
+      reconciled(mappingOf(given2.cluster), state.names, union(kept, state.joining)),
+    ),
+  })
+}
+
+/** spec/cluster/replication.mu:176 */
 function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '166:39')
+  return itemAt(state.loaded, 0, '176:39')
 }
 
-/** spec/cluster/replication.mu:167 */
+/** spec/cluster/replication.mu:177 */
 function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '167:29').lineage, 0, '167:29')
+  return itemAt(itemAt(state.loaded, 0, '177:29').lineage, 0, '177:29')
 }
 
-/** spec/cluster/replication.mu:254 */
+/** spec/cluster/replication.mu:277 */
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
   return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
 }
 
-/** spec/cluster/replication.mu:256 */
+/** spec/cluster/replication.mu:279 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
-  return pairs(state.offers).every(
-    ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '257:50').revision) &&
-      get(state.digests, n) === get(state.digests, self)
-  )
+  return size(state.outsiders) === 0 &&
+    pairs(state.offers).every(
+      ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '281:56').revision) &&
+        get(state.digests, n) === get(state.digests, self)
+    )
 }
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication.mu:261)
+ * fenced. (spec/cluster/replication.mu:285)
  */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(state.replicas, '262:16')
-  for (const [n, offer] of pairs(state.offers)) {
-    const other = valueAt(state.offers, best, '264:19')
+  let best: NodeId = min(without(state.replicas, state.outsiders), '286:16')
+  for (const [n, offer] of pairs(dropKeys(state.offers, state.outsiders))) {
+    const other = valueAt(state.offers, best, '288:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -1308,21 +1809,21 @@ function newest({ state }: ReplicatorReading): NodeId {
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:383)
+ * (spec/cluster/replication.mu:415)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:415 */
+/** spec/cluster/replication.mu:447 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '415:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '447:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:435)
+ * (spec/cluster/replication.mu:467)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -1356,93 +1857,140 @@ const sitesOfReplicator: readonly Site[] = [
   /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 72, column: 8, text: 'not enough' },
   /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 75, column: 15, text: 'pending[id].unchecked == {}' },
   /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 82, column: 8, text: 'config.checksStorage and changesConfiguration(order)' },
-  /* 7 */ { kind: 'assign', file, line: 191, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 8 */ { kind: 'if', file, line: 277, column: 8, text: 'given != before' },
-  /* 9 */ { kind: 'if', file, line: 280, column: 10, text: 'conflict' },
-  /* 10 */ { kind: 'assign', file, line: 280, column: 21, text: 'discarded := take([before] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 11 */ { kind: 'if', file, line: 285, column: 8, text: 'discarded != []' },
-  /* 12 */ { kind: 'where', file, line: 330, column: 26, text: 'allowed' },
-  /* 13 */ { kind: 'where', file, line: 331, column: 41, text: 'allowed' },
-  /* 14 */ { kind: 'where', file, line: 332, column: 34, text: 'allowed' },
-  /* 15 */ { kind: 'where', file, line: 336, column: 38, text: 'not granted' },
-  /* 16 */ { kind: 'if', file, line: 337, column: 15, text: 'allowed' },
-  /* 17 */ { kind: 'if', file, line: 339, column: 8, text: 'allowed' },
-  /* 18 */ { kind: 'when', file, line: 340, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 19 */ { kind: 'assign', file, line: 341, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 20 */ { kind: 'if', file, line: 342, column: 8, text: 'revision() != before' },
-  /* 21 */ { kind: 'assign', file, line: 342, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 22 */ { kind: 'if', file, line: 343, column: 8, text: 'order is Revise(_)' },
-  /* 23 */ { kind: 'assign', file, line: 343, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 24 */ { kind: 'assign', file, line: 344, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 25 */ { kind: 'if', file, line: 347, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 26 */ { kind: 'if', file, line: 351, column: 8, text: 'not allowed' },
-  /* 27 */ { kind: 'if', file, line: 357, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 28 */ { kind: 'if', file, line: 362, column: 8, text: 'results == []' },
-  /* 29 */ { kind: 'if', file, line: 366, column: 8, text: 'edit.content == Unchanged' },
-  /* 30 */ { kind: 'if', file, line: 369, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 31 */ { kind: 'if', file, line: 372, column: 8, text: 'edit.resolves' },
-  /* 32 */ { kind: 'when', file, line: 389, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 33 */ { kind: 'when', file, line: 397, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 34 */ { kind: 'assign', file, line: 399, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 35 */ { kind: 'if', file, line: 400, column: 8, text: 'waiting == {}' },
-  /* 36 */ { kind: 'if', file, line: 406, column: 8, text: 'decided and not done' },
-  /* 37 */ { kind: 'where', file, line: 408, column: 24, text: 'done and made.epoch > 0' },
-  /* 38 */ { kind: 'assign', file, line: 411, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 39 */ { kind: 'assign', file, line: 443, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 40 */ { kind: 'assign', file, line: 444, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
-  /* 44 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 89, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 45 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 90, column: 8, text: 'stored' },
-  /* 46 */ { kind: 'when', file, line: 170, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 47 */ { kind: 'assign', file, line: 171, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 48 */ { kind: 'assign', file, line: 172, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 49 */ { kind: 'when', file, line: 176, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 50 */ { kind: 'assign', file, line: 177, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 51 */ { kind: 'assign', file, line: 197, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 52 */ { kind: 'assign', file, line: 199, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 53 */ { kind: 'assign', file, line: 200, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 54 */ { kind: 'assign', file, line: 201, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 55 */ { kind: 'assign', file, line: 202, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 56 */ { kind: 'assign', file, line: 203, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 57 */ { kind: 'assign', file, line: 204, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 58 */ { kind: 'assign', file, line: 205, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 59 */ { kind: 'if', file, line: 207, column: 10, text: 'isPerishable(p.order)' },
-  /* 60 */ { kind: 'assign', file, line: 210, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 61 */ { kind: 'when', file, line: 215, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 62 */ { kind: 'if', file, line: 216, column: 8, text: 'diskFull' },
-  /* 63 */ { kind: 'if', file, line: 217, column: 8, text: 'config.comparesDigests' },
-  /* 64 */ { kind: 'where', file, line: 225, column: 37, text: 'ring == synced' },
-  /* 65 */ { kind: 'assign', file, line: 225, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 66 */ { kind: 'where', file, line: 226, column: 59, text: 'ring == synced' },
-  /* 67 */ { kind: 'assign', file, line: 227, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 68 */ { kind: 'when', file, line: 228, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 69 */ { kind: 'assign', file, line: 229, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 70 */ { kind: 'if', file, line: 231, column: 12, text: 'allHaveIt()' },
-  /* 71 */ { kind: 'if', file, line: 233, column: 19, text: 'self == newest()' },
-  /* 72 */ { kind: 'assign', file, line: 236, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 73 */ { kind: 'where', file, line: 238, column: 34, text: 'ring == synced' },
-  /* 74 */ { kind: 'assign', file, line: 239, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 75 */ { kind: 'where', file, line: 240, column: 47, text: 'phase == Accepting' },
-  /* 76 */ { kind: 'where', file, line: 241, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 77 */ { kind: 'where', file, line: 242, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 78 */ { kind: 'where', file, line: 243, column: 36, text: 'ring == synced' },
-  /* 79 */ { kind: 'assign', file, line: 243, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 80 */ { kind: 'where', file, line: 245, column: 42, text: 'ring == synced' },
-  /* 81 */ { kind: 'where', file, line: 249, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 82 */ { kind: 'if', file, line: 293, column: 8, text: 'phase == Syncing' },
-  /* 83 */ { kind: 'assign', file, line: 296, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 84 */ { kind: 'assign', file, line: 297, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 85 */ { kind: 'when', file, line: 298, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 86 */ { kind: 'assign', file, line: 299, column: 5, text: 'served := true', field: 'served' },
-  /* 87 */ { kind: 'if', file, line: 301, column: 8, text: 'revision().ring.seq == 0' },
-  /* 88 */ { kind: 'when', file, line: 310, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 89 */ { kind: 'if', file, line: 311, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 90 */ { kind: 'assign', file, line: 316, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 91 */ { kind: 'if', file, line: 317, column: 8, text: 'phase == Accepting' },
-  /* 92 */ { kind: 'if', file, line: 317, column: 50, text: 'isPerishable(order)' },
-  /* 93 */ { kind: 'assign', file, line: 322, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 79, column: 5, text: 'home := Some(own.home)', field: 'home' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 104, column: 5, text: 'namings := {}', field: 'namings' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 105, column: 5, text: 'folders := {}', field: 'folders' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 106, column: 5, text: 'revisions := {}', field: 'revisions' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 107, column: 5, text: 'names := {}', field: 'names' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 108, column: 5, text: 'outsiders := {}', field: 'outsiders' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 109, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 16 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 112, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 120, column: 5, text: 'namings[member] := naming', field: 'namings' },
+  /* 18 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 121, column: 8, text: 'member not in folders' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 122, column: 7, text: 'folders[member] := folder', field: 'folders' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 123, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
+  /* 21 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 125, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 127, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 132, column: 8, text: 'not identifies()' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 133, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 134, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 140, column: 10, text: 'self in rejected' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 141, column: 10, text: 'rejected != {}' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 142, column: 7, text: 'witnessed := allWitnessed(namings)', field: 'witnessed' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 144, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 145, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 146, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
+  /* 32 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 8, text: 'wantsCib' },
+  /* 33 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 177, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 178, column: 5, text: 'names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))', field: 'names' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 179, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 193, column: 8, text: 'now != given' },
+  /* 37 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 213, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 38 */ { kind: 'assign', file, line: 201, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 39 */ { kind: 'if', file, line: 301, column: 8, text: 'foreign' },
+  /* 40 */ { kind: 'if', file, line: 304, column: 15, text: 'given != before' },
+  /* 41 */ { kind: 'if', file, line: 307, column: 10, text: 'conflict' },
+  /* 42 */ { kind: 'if', file, line: 312, column: 8, text: 'discarded != []' },
+  /* 43 */ { kind: 'assign', file, line: 319, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 44 */ { kind: 'where', file, line: 362, column: 26, text: 'allowed' },
+  /* 45 */ { kind: 'where', file, line: 363, column: 41, text: 'allowed' },
+  /* 46 */ { kind: 'where', file, line: 364, column: 34, text: 'allowed' },
+  /* 47 */ { kind: 'where', file, line: 368, column: 38, text: 'not granted' },
+  /* 48 */ { kind: 'if', file, line: 369, column: 15, text: 'allowed' },
+  /* 49 */ { kind: 'if', file, line: 371, column: 8, text: 'allowed' },
+  /* 50 */ { kind: 'when', file, line: 372, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 51 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 52 */ { kind: 'if', file, line: 374, column: 8, text: 'revision() != before' },
+  /* 53 */ { kind: 'assign', file, line: 374, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 54 */ { kind: 'if', file, line: 375, column: 8, text: 'order is Revise(_)' },
+  /* 55 */ { kind: 'assign', file, line: 375, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 56 */ { kind: 'assign', file, line: 376, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 57 */ { kind: 'if', file, line: 379, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 58 */ { kind: 'if', file, line: 383, column: 8, text: 'not allowed' },
+  /* 59 */ { kind: 'if', file, line: 389, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 60 */ { kind: 'if', file, line: 394, column: 8, text: 'results == []' },
+  /* 61 */ { kind: 'if', file, line: 398, column: 8, text: 'edit.content == Unchanged' },
+  /* 62 */ { kind: 'if', file, line: 401, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 63 */ { kind: 'if', file, line: 404, column: 8, text: 'edit.resolves' },
+  /* 64 */ { kind: 'when', file, line: 421, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 65 */ { kind: 'when', file, line: 429, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 66 */ { kind: 'assign', file, line: 431, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 67 */ { kind: 'if', file, line: 432, column: 8, text: 'waiting == {}' },
+  /* 68 */ { kind: 'if', file, line: 438, column: 8, text: 'decided and not done' },
+  /* 69 */ { kind: 'where', file, line: 440, column: 24, text: 'done and made.epoch > 0' },
+  /* 70 */ { kind: 'assign', file, line: 443, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 71 */ { kind: 'assign', file, line: 475, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 72 */ { kind: 'assign', file, line: 476, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
+  /* 76 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 89, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 77 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 90, column: 8, text: 'stored' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 61, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 79 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 63, column: 8, text: 'description != None' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 63, column: 30, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 66, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 8, text: 'established' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 84 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 71, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
+  /* 86 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 73, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 74, column: 5, text: 'established := true', field: 'established' },
+  /* 88 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 164, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 89 */ { kind: 'when', file, line: 180, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 90 */ { kind: 'assign', file, line: 181, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 91 */ { kind: 'assign', file, line: 182, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 92 */ { kind: 'when', file, line: 186, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 93 */ { kind: 'assign', file, line: 187, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 94 */ { kind: 'assign', file, line: 207, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 95 */ { kind: 'assign', file, line: 209, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 96 */ { kind: 'assign', file, line: 210, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 97 */ { kind: 'assign', file, line: 211, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 98 */ { kind: 'assign', file, line: 212, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 99 */ { kind: 'assign', file, line: 213, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 100 */ { kind: 'assign', file, line: 214, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 101 */ { kind: 'assign', file, line: 215, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 102 */ { kind: 'if', file, line: 218, column: 10, text: 'isPerishable(p.order)' },
+  /* 103 */ { kind: 'assign', file, line: 221, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 104 */ { kind: 'when', file, line: 226, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 105 */ { kind: 'if', file, line: 227, column: 8, text: 'diskFull' },
+  /* 106 */ { kind: 'if', file, line: 228, column: 8, text: 'config.comparesDigests' },
+  /* 107 */ { kind: 'where', file, line: 237, column: 37, text: 'ring == synced' },
+  /* 108 */ { kind: 'assign', file, line: 237, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 109 */ { kind: 'where', file, line: 238, column: 59, text: 'ring == synced' },
+  /* 110 */ { kind: 'assign', file, line: 239, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 111 */ { kind: 'when', file, line: 240, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 112 */ { kind: 'assign', file, line: 241, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 113 */ { kind: 'if', file, line: 244, column: 12, text: 'admitted and allHaveIt()' },
+  /* 114 */ { kind: 'if', file, line: 246, column: 19, text: 'admitted and self == newest()' },
+  /* 115 */ { kind: 'assign', file, line: 249, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 116 */ { kind: 'where', file, line: 251, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 117 */ { kind: 'where', file, line: 257, column: 34, text: 'ring == synced and not wantsCib' },
+  /* 118 */ { kind: 'where', file, line: 258, column: 38, text: 'ring == synced and wantsCib' },
+  /* 119 */ { kind: 'assign', file, line: 259, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 120 */ { kind: 'assign', file, line: 262, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 121 */ { kind: 'where', file, line: 263, column: 47, text: 'phase == Accepting' },
+  /* 122 */ { kind: 'where', file, line: 264, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 123 */ { kind: 'where', file, line: 265, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 124 */ { kind: 'where', file, line: 266, column: 36, text: 'ring == synced' },
+  /* 125 */ { kind: 'assign', file, line: 266, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 126 */ { kind: 'where', file, line: 268, column: 42, text: 'ring == synced' },
+  /* 127 */ { kind: 'where', file, line: 272, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 128 */ { kind: 'if', file, line: 323, column: 8, text: 'phase == Syncing' },
+  /* 129 */ { kind: 'assign', file, line: 326, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 130 */ { kind: 'assign', file, line: 327, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 131 */ { kind: 'when', file, line: 328, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 132 */ { kind: 'assign', file, line: 329, column: 5, text: 'served := true', field: 'served' },
+  /* 133 */ { kind: 'if', file, line: 331, column: 8, text: 'revision().ring.seq == 0' },
+  /* 134 */ { kind: 'when', file, line: 341, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 135 */ { kind: 'if', file, line: 342, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 136 */ { kind: 'if', file, line: 343, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 137 */ { kind: 'assign', file, line: 348, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 138 */ { kind: 'if', file, line: 349, column: 8, text: 'phase == Accepting' },
+  /* 139 */ { kind: 'if', file, line: 349, column: 50, text: 'isPerishable(order)' },
+  /* 140 */ { kind: 'assign', file, line: 354, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -1464,17 +2012,34 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'writable', shape: { kind: 'bool' }, durable: false, phases: ['Accepting'] },
     { name: 'diskFull', shape: { kind: 'bool' }, durable: false },
     { name: 'fullDisks', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'description', shape: { kind: 'option', of: DescriptionShape }, durable: false },
+    { name: 'home', shape: { kind: 'option', of: HomeShape }, durable: false },
+    { name: 'established', shape: { kind: 'bool' }, durable: false },
+    { name: 'witnessed', shape: { kind: 'map', key: { kind: 'node' }, of: NodeNameShape }, durable: false },
+    { name: 'namings', shape: { kind: 'map', key: { kind: 'node' }, of: NamingShape }, durable: false },
+    { name: 'folders', shape: { kind: 'map', key: { kind: 'node' }, of: ProvenanceShape }, durable: false },
+    { name: 'revisions', shape: { kind: 'map', key: { kind: 'node' }, of: RevisionShape }, durable: false },
+    { name: 'names', shape: { kind: 'map', key: { kind: 'node' }, of: NodeNameShape }, durable: false },
+    { name: 'joining', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'outsiders', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'wantsCib', shape: { kind: 'bool' }, durable: false },
+    { name: 'hasQuorum', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfReplicator,
   react: reactOfReplicator,
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:125 */
+/** spec/cluster/replication.mu:133 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: DiskChanged
     | SpaceChecked
     | StoredChecked
+    | HomeLoaded
+    | QuorumChanged
+    | Described
+    | RosterIs
+    | SupplyCib
     | CibLoaded
     | FirstCib
     | Transitional
@@ -1488,12 +2053,18 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   emits: Announce
     | CheckStored
     | NoSpace
+    | SaveHome
+    | TurnedAway
+    | Drain
+    | CibWanted
+    | StateSetAside
+    | NodesCorrected
+    | Revised
     | SaveCib
     | Superseded
     | Discarded
     | Synchronized
     | Obey
-    | Revised
     | Stale
     | Acknowledged
     | Answer
@@ -1507,7 +2078,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '15f5739ddf8d77d14fc93db3cd6e518a9c2f008ca0c5bc2780596acff4daa85c',
+  hash: '25b547b8c2a3141a26e2e172d68cc05cddbe0d5f54f92ab494717bae9fdaaa23',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,
@@ -1517,6 +2088,11 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     DiskChangedShape,
     SpaceCheckedShape,
     StoredCheckedShape,
+    HomeLoadedShape,
+    QuorumChangedShape,
+    DescribedShape,
+    RosterIsShape,
+    SupplyCibShape,
     CibLoadedShape,
     FirstCibShape,
     TransitionalShape,
@@ -1533,12 +2109,18 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     AnnounceShape,
     CheckStoredShape,
     NoSpaceShape,
+    SaveHomeShape,
+    TurnedAwayShape,
+    DrainShape,
+    CibWantedShape,
+    StateSetAsideShape,
+    NodesCorrectedShape,
+    RevisedShape,
     SaveCibShape,
     SupersededShape,
     DiscardedShape,
     SynchronizedShape,
     ObeyShape,
-    RevisedShape,
     StaleShape,
     AcknowledgedShape,
     AnswerShape,

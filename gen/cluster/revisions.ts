@@ -1,9 +1,10 @@
 // Written by `npm run gen` from spec/cluster/revisions.mu. Do not edit.
 
+import type { NodeId } from '../../src/core/machine.ts'
 import { concat, take } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, same } from '../../src/core/value.ts'
+import { List, type Rec, maker, same } from '../../src/core/value.ts'
 import { type Ring, RingShape } from '../totem/types.ts'
 
 /**
@@ -28,16 +29,24 @@ export const RevisionShape: RecordShape = {
   fields: [{ name: 'ring', shape: RingShape }, { name: 'epoch', shape: { kind: 'int' } }],
 }
 
+const Ring$ = maker<Ring>('rep', 'seq')
+const Revision$ = maker<Revision>('ring', 'epoch')
+
 /**
  * A lineage lists the last revision of each ring that made one, newest first. An ancestor that is too old to be listed counts as a
  * conflict.
  */
 export const longestLineage: number = 100
 
+/** The revision of a node's initial CIB that no ring has used. (spec/cluster/revisions.mu:11) */
+export function unused(node: NodeId): Revision {
+  return Revision$({ ring: Ring$({ rep: node, seq: 0 }), epoch: 0 })
+}
+
 /**
  * The order of revisions. An unchanged initial CIB is older than any other. Otherwise the ring counts before the epoch, as the term
  * does in Raft: any number of changes that a partition interrupted lose to one change that a later ring acknowledged.
- * (spec/cluster/revisions.mu:12)
+ * (spec/cluster/revisions.mu:15)
  */
 export function older(one: Revision, other: Revision): boolean {
   return one.epoch === 0 !== (other.epoch === 0)
@@ -45,7 +54,7 @@ export function older(one: Revision, other: Revision): boolean {
     : one.ring.seq !== other.ring.seq ? one.ring.seq < other.ring.seq : one.epoch < other.epoch
 }
 
-/** A lineage with a new latest revision. (spec/cluster/revisions.mu:22) */
+/** A lineage with a new latest revision. (spec/cluster/revisions.mu:25) */
 export function extended(lineage: List<Revision>, revision: Revision): List<Revision> {
   return take(
     concat(
@@ -58,10 +67,10 @@ export function extended(lineage: List<Revision>, revision: Revision): List<Revi
 
 /**
  * Whether the latest revision of the lineage derives from `ancestor`. Every revision derives from an initial CIB.
- * (spec/cluster/revisions.mu:26)
+ * (spec/cluster/revisions.mu:29)
  */
 export function descends(lineage: List<Revision>, ancestor: Revision): boolean {
   return ancestor.epoch === 0 ||
-    !same(itemAt(lineage, 0, '28:8'), ancestor) &&
+    !same(itemAt(lineage, 0, '31:8'), ancestor) &&
       lineage.items.some(r => same(r.ring, ancestor.ring) && r.epoch >= ancestor.epoch)
 }

@@ -9,19 +9,24 @@ import {
   has,
   indices,
   keepKeys,
+  keysOf,
   mapValues,
   merge,
   pairs,
   size,
   take,
   toSet,
+  union,
   valuesOf,
+  without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, compare, maker, mapOf, setOf } from '../../src/core/value.ts'
 import type { Roster } from '../cluster/nodelist.ts'
-import { type Cib, type NodeEntry, NodeEntryShape } from '../policy/cib.ts'
+import { nodeHistoryOf } from '../cluster/outcomes.ts'
+import { activeIn, isOnline } from '../cluster/peers.ts'
+import { type Cib, type History, type NodeEntry, NodeEntryShape } from '../policy/cib.ts'
 import type { Options } from '../policy/state.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 
@@ -30,7 +35,7 @@ import { optionsOf } from '../policy/unpack/options.ts'
 const file = 'spec/cluster/roster.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** The nodes of a CIB, and the index among them of each node id. (spec/cluster/roster.mu:9) */
+/** The nodes of a CIB, and the index among them of each node id. (spec/cluster/roster.mu:11) */
 export type Seating = Rec & { readonly nodes: List<NodeEntry>; readonly hosts: SortedMap<NodeId, number> }
 
 export const SeatingShape: RecordShape = {
@@ -43,28 +48,55 @@ export const SeatingShape: RecordShape = {
   ],
 }
 
-const Roster$ = maker<Roster>('quorate', 'names', 'gone')
+const Roster$ = maker<Roster>('quorate', 'started', 'names', 'gone', 'active')
 const Seating$ = maker<Seating>('nodes', 'hosts')
 
 /**
  * The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
- * (spec/cluster/roster.mu:12)
+ * (spec/cluster/roster.mu:14)
  */
-export function rosterOf(cib: Cib, hosts: SortedMap<NodeId, number>, members: SortedSet<NodeId>): Roster {
+export function rosterOf(
+  cib: Cib,
+  hosts: SortedMap<NodeId, number>,
+  members: SortedSet<NodeId>,
+  started: boolean,
+): Roster {
   return Roster$({
     quorate: cib.quorate,
-    names: mapValues(hosts, h => itemAt(cib.nodes, h, '15:17').name),
+    started,
+    names: mapValues(hosts, h => itemAt(cib.nodes, h, '19:17').name),
     gone: setOf<NodeId>(
       pairs(dropKeys(hosts, members)).filter(
-        ([n, h2]) => runsNothing(itemAt(cib.nodes, h2, '16:61'), optionsOf(cib))
+        ([n, h2]) => runsNothing(itemAt(cib.nodes, h2, '20:61'), optionsOf(cib))
       ).map(([n, h2]) => n),
+    ),
+    active: union(
+      without(members, keysOf(hosts)),
+      setOf<NodeId>(
+        pairs(hosts).filter(([n2, h3]) => itemAt(cib.nodes, h3, '18:65').peer !== null && mayRunAny(cib, h3)).map(
+          ([n2, h3]) => n2
+        ),
+      ),
     ),
   })
 }
 
 /**
+ * Whether a node is online, or would be fenced before all its resources ran elsewhere.
+ * (spec/cluster/roster.mu:24)
+ */
+export function mayRunAny(cib: Cib, host: number): boolean {
+  const node = itemAt(cib.nodes, host, '25:14')
+  if (isOnline(node)) {
+    return true
+  }
+  const options = optionsOf(cib)
+  return !runsNothing(node, options) || options.fencing && size(activeIn(nodeHistoryOf(node))) !== 0
+}
+
+/**
  * Whether an absent node is assumed to run no resources: it was fenced, it shut down, or the cluster would not fence it anyway.
- * (spec/cluster/roster.mu:20)
+ * (spec/cluster/roster.mu:32)
  */
 export function runsNothing(node: NodeEntry, options: Options): boolean {
   return !options.fencing || given(node.peer, it => it !== null ? it.expected === 'down' : !options.startupFencing)
@@ -72,7 +104,7 @@ export function runsNothing(node: NodeEntry, options: Options): boolean {
 
 /**
  * Adds and removes nodes. If the CIB already has an entry with a new node's name, that entry is kept.
- * (spec/cluster/roster.mu:28)
+ * (spec/cluster/roster.mu:40)
  */
 export function withNodesChanged(
   before2: Seating,
@@ -81,7 +113,7 @@ export function withNodesChanged(
 ): Seating {
   const vacated = toSet(valuesOf(keepKeys(before2.hosts, removed)))
   let nodes: List<NodeEntry> = new List<NodeEntry>(
-    indices(before2.nodes).items.filter(h => !has(vacated, h)).map(h => itemAt(before2.nodes, h, '30:16')),
+    indices(before2.nodes).items.filter(h => !has(vacated, h)).map(h => itemAt(before2.nodes, h, '42:16')),
   )
   for (const entry of added.values) {
     if (!nodes.items.some(e => e.name === entry.name)) {
@@ -90,11 +122,11 @@ export function withNodesChanged(
     }
   }
   const hostByName = mapOf<string, number>(
-    indices(nodes).items.map(h2 => [itemAt(nodes, h2, '37:22').name, h2] as const),
+    indices(nodes).items.map(h2 => [itemAt(nodes, h2, '49:22').name, h2] as const),
   )
   const stay = mapValues(
     dropKeys(before2.hosts, removed),
-    h3 => valueAt(hostByName, itemAt(before2.nodes, h3, '38:30').name, '38:19'),
+    h3 => valueAt(hostByName, itemAt(before2.nodes, h3, '50:30').name, '50:19'),
   )
-  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '39:55'))) })
+  return Seating$({ nodes, hosts: merge(stay, mapValues(added, entry2 => valueAt(hostByName, entry2.name, '51:55'))) })
 }

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'deeb8f6ba6484d6adfa572e737caf6cf619dab31417394bde861f2fbe7d874d6',
+  hash: 'eb3a31859e3b54debd57f20b4f2085c14b44b136de4baf6276b083d44607fc67',
   config: settings.fields,
   phases: [],
   state: rules.state,

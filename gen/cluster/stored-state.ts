@@ -30,8 +30,8 @@ const Configuration$ = maker<Configuration>('cluster', 'lineage', 'standby', 'de
 
 /**
  * A node without its state may reuse a ring id. Controllers tolerate that, since they compare digests as well as revisions (see
- * `ClusterLostDisk`), and the other members supply the CIB. The clients of a node without resources may rely on unique ring ids.
- * (spec/cluster/stored-state.mu:13)
+ * `ClusterLostDisk`), and it runs nothing until a member or the operator supplies a CIB (see `cluster/provenance`). The clients of a
+ * node without resources may rely on unique ring ids. (spec/cluster/stored-state.mu:14)
  */
 export function responseToDamage(runsResources: boolean): DamageResponse {
   return runsResources ? 'RejoinWithoutState' : 'RefuseToStart'
@@ -40,13 +40,13 @@ export function responseToDamage(runsResources: boolean): DamageResponse {
 /**
  * The configuration from format 1, which stored the controller's replica with its status. Only the configuration and standby carry over.
  * Ticket grants and the states of other nodes must not, and resources are probed anyway. `compiled` is its text compiled by this release.
- * The list of nodes is kept, since a dynamic nodelist changes it. (spec/cluster/stored-state.mu:18)
+ * The list of nodes is kept, since a dynamic nodelist changes it. (spec/cluster/stored-state.mu:19)
  */
 export function importedConfiguration(old: Replica, compiled: Cib): Configuration {
   const entries = old.cluster.cib.nodes
   const revision = Revision$({
     ring: old.place.ring,
-    epoch: old.place.ring.seq === 0 ? 0 : int(old.place.index + 1, '20:95'),
+    epoch: old.place.ring.seq === 0 ? 0 : int(old.place.index + 1, '21:95'),
   })
   const cib = alter(compiled, {
     nodes: new List<NodeEntry>(entries.items.map(n => withoutStatus(n, compiled))),
@@ -58,7 +58,7 @@ export function importedConfiguration(old: Replica, compiled: Cib): Configuratio
     lineage: List.of<Revision>(revision),
     standby: mapOf<NodeId, boolean>(
       pairs(old.cluster.hosts).filter(
-        ([n2, h]) => boolValue(merged(itemAt(entries, h, '28:30').transient, emptyContext), 'standby', false)
+        ([n2, h]) => boolValue(merged(itemAt(entries, h, '29:30').transient, emptyContext), 'standby', false)
       ).map(([n2, h]) => [n2, true] as const),
     ),
     defined: emptyMap<string, Revision>(),
@@ -67,7 +67,7 @@ export function importedConfiguration(old: Replica, compiled: Cib): Configuratio
   })
 }
 
-/** spec/cluster/stored-state.mu:36 */
+/** spec/cluster/stored-state.mu:37 */
 export function withoutStatus(old: NodeEntry, compiled: Cib): NodeEntry {
   return alter(first(new List<NodeEntry>(compiled.nodes.items.filter(n => n.name === old.name))) ?? old, {
     transient: List.of<Block>(),

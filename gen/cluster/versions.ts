@@ -45,14 +45,14 @@ import {
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:46) */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:48) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:48 */
+/** spec/cluster/versions.mu:50 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -117,6 +117,9 @@ export const backOffProtocol: number = 8
 /** From this version on, a failure expires at the end of its `failure-timeout`, rather than at the next tick. */
 export const timelyExpiryProtocol: number = 8
 
+/** From this version on, members agree on the name of each node, and set the state of another cluster aside. */
+export const identityProtocol: number = 9
+
 /** The oldest version that this one can work with. The group's name in `cluster/stacks` ends in this number. */
 export const generation: number = 4
 
@@ -178,14 +181,14 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:57 */
+/** spec/cluster/versions.mu:59 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:61 */
+/** spec/cluster/versions.mu:63 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -193,7 +196,7 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:65 */
+/** spec/cluster/versions.mu:67 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
@@ -225,7 +228,7 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:76 */
+/** spec/cluster/versions.mu:78 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -240,14 +243,14 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 77, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 78, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 58, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 59, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 67, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 5 */ { kind: 'where', file, line: 71, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 71, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 72, column: 40, text: 'group == unversionedGroup' },
+  /* 0 */ { kind: 'when', file, line: 79, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 80, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 60, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 61, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 69, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 73, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 73, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 74, column: 40, text: 'group == unversionedGroup' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -260,7 +263,7 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:50 */
+/** spec/cluster/versions.mu:52 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
   hears: Regular | SyncDone | Deliver,
   emits: Incompatible | Multicast,
@@ -269,7 +272,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: 'd3c72ea97efd36cc135359a65c5994b83cd0871b4629892d8231f1f36bc6a53d',
+  hash: '8f8fb76c3bd809cacb010f2e8d656552b41d51195830b44727aabe452348615a',
   config: settings.fields,
   phases: [],
   state: rules.state,

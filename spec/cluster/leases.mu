@@ -12,7 +12,7 @@
 
 use totem/types: Ring, Regular
 use cluster/messages: Grant, SequenceNumber, Announce, Announced, SubmitRequest, ApplyRequest, Synchronized,
-  TicketsChanged, precedes
+  StateSetAside, TicketsChanged, precedes
 
 /// To the runtime: a lease has expired on this node.
 signal LeaseExpired(ticket: text)
@@ -35,6 +35,10 @@ machine Leases {
   timer expires(ticket: text) = 600s
 
   on Regular(ring) { position := SequenceNumber(ring: ring, index: 0) }
+
+  on StateSetAside(established) {
+    if not established { revoked := {} }
+  }
 
   /// `TicketReport` is sent before the controller's report, so the tickets are known before the first transition.
   on Synchronized {

@@ -21,6 +21,9 @@ use cluster/recovery: RecoveryHint
 use cluster/remote-messages: RemoteReport, Directive, RemoteSession
 use cluster/revisions: Revision
 use cluster/nodelist: Snapshot
+use cluster/identity: Naming
+use cluster/provenance: Provenance
+use cluster/roster: NodeMapping
 
 /// A sequence number in the total order: a ring, and the number of events counted on it so far.
 type SequenceNumber as "Place" = { ring: Ring, index: int }
@@ -120,6 +123,10 @@ type ControllerMessage as "CibWord" =
   | RevisionOffer as "Offers"(ring: Ring, revision: Revision, served: bool, protocol: int)
   // The whole configuration, from the member with the newest revision.
   | CibSync as "Hands"(ring: Ring, configuration: Configuration)
+  // The sender's nodelist and state folder, before `RevisionOffer` and after a reload (see `cluster/replication/introductions`).
+  | Introduction(ring: Ring, naming: Naming, folder: Provenance, revision: Revision)
+  // The operator's configuration, for a ring that has none of its own.
+  | CibSupplied(ring: Ring, configuration: Configuration)
   // The revisions that lost a conflict and that the sender preserves for the operator.
   | ConflictReport as "KeepsAside"(revisions: list<Revision>)
   // A request. `base` is the epoch of the sender's configuration when the request was made.
@@ -254,6 +261,9 @@ signal FirstCib(cluster: Cluster)
 signal Loaded(cluster: Cluster)
 /// From replication, before `Synchronized`: the new ring uses this version of the protocol.
 signal ProtocolAgreed(protocol: int)
+/// From replication, before `Synchronized`: the stored state was of another cluster. If this daemon was `established` in that one, what
+/// it knows of the other machines still holds.
+signal StateSetAside(revision: Revision, established: bool)
 /// From replication: all members of the new ring have this configuration. `changed` lists the resources whose parameters differ from
 /// this node's previous configuration.
 signal Synchronized(cluster: Cluster, changed: set<text>)
@@ -315,6 +325,9 @@ signal Proceed(without: set<Node>)
 
 fn satellitesOf(cluster: Cluster): set<Node> = { n for n, h in cluster.hosts where isSatellite(cluster.cib.nodes[h]) }
 fn ringNodesOf(cluster: Cluster): set<Node> = keys(cluster.hosts) - satellitesOf(cluster)
+fn mappingOf(cluster: Cluster): NodeMapping = NodeMapping(nodes: cluster.cib.nodes, hosts: cluster.hosts)
+fn withMapping(cluster: Cluster, now: NodeMapping): Cluster =
+  cluster with { hosts: now.hosts, cib: cluster.cib with { nodes: now.nodes } }
 
 /// The order of sequence numbers: by ring id, then by index.
 fn precedes(one: SequenceNumber, other: SequenceNumber): bool =

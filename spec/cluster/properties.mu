@@ -7,6 +7,7 @@
 /// - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
 ///   operator confirms the fencing of a node only if it is off.
 /// - While a node reboots a target through several devices, at most one other attempt to do so overlaps with it.
+/// - A machine that the nodelist no longer has is off before the other nodes restart (see `cluster/identity`).
 /// - Watchdogs work as `cluster/watchdog` assumes.
 /// - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
 ///   ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon

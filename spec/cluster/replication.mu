@@ -7,6 +7,7 @@
 /// On a new ring, each member multicasts its revision (`RevisionOffer`). Unless all have the same, the member with the newest sends its
 /// configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
 /// there is a conflict: the member preserves the loser on disk and reports it (`ConflictReport`).
+/// `cluster/replication/introductions` first excludes the configurations of other clusters, and corrects the nodes of every CIB.
 ///
 /// A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
 /// and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
@@ -26,13 +27,15 @@ use cluster/properties: Revised, Acknowledged, Superseded, InForce
 use cluster/nodelist: AmendNodes
 use policy/values: NameValueSet, merged, emptyContext, boolValue
 use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announced, SubmitRequest, RequestAnswered,
-  Withdraw, FirstCib, Loaded, ProtocolAgreed, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue,
-  ringNodesOf
+  Withdraw, FirstCib, Loaded, ProtocolAgreed, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue, Drain,
+  mappingOf, ringNodesOf, withMapping
 use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
 use cluster/versions: protocolVersion
 use cluster/replication/storage: CheckSpace, RequestKey
-use cluster/roster: NodeMapping, withNodesChanged
+use cluster/roster: withNodesChanged
+use cluster/provenance: Home
+use cluster/replication/introductions: HomeLoaded, SaveHome
 
 /// The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
 /// them.
@@ -57,8 +60,13 @@ extern fn digestOf(source: text): text
 machine CibStore {
   durable {
     stored: Stored? = None
+    recordedHome: Home? = None
   }
-  on start { emit CibLoaded(stored) }
+  on start {
+    emit CibLoaded(stored)
+    if recordedHome is Some(home) { emit HomeLoaded(home) }
+  }
+  on SaveHome(home) { recordedHome := Some(home) }
   on SaveCib(stored: now) { stored := Some(now) }
 }
 
@@ -163,6 +171,8 @@ machine Replicator {
 
   include cluster/replication/storage
 
+  include cluster/replication/introductions
+
   fn configuration(): Configuration = loaded[0]
   fn revision(): Revision = loaded[0].lineage[0]
 
@@ -203,6 +213,7 @@ machine Replicator {
     digests := {}
     conflicts := {}
     fullDisks := {}
+    forgetIntroductions()
     for id, p in pending {
       if isPerishable(p.order) {
         answer(id, false)
@@ -217,7 +228,8 @@ machine Replicator {
     if config.comparesDigests {
       emit Announce(msg: HasDigest(ring, digest: digestOf(configuration().cluster.source)))
     }
-    emit Announce(msg: RevisionOffer(ring, revision: revision(), served: served, protocol: config.protocol))
+    introduce()
+    emit Announce(msg: RevisionOffer(ring, revision: offeredRevision(), served: served, protocol: config.protocol))
   }
 
   on Announced(msg, from) {
@@ -228,14 +240,25 @@ machine Replicator {
         when replicas subset keys(offers) else "some members have not offered their revision yet"
         protocol := min([offer.protocol for _, offer in offers])
         emit ProtocolAgreed(protocol)
-        if allHaveIt() {
-          adopt(configuration())
-        } else if self == newest() {
+        let admitted = admitMembers()
+        if admitted and allHaveIt() {
+          adopt(configuration(), false)
+        } else if admitted and self == newest() {
           emit Announce(msg: CibSync(ring, configuration: configuration()))
         }
         offers := {}
       }
-      CibSync(ring, given) where ring == synced => adopt(given)
+      Introduction(ring, naming, folder, theirs) where ring == synced and from in naming.file.names => noteIntroduction(
+        from,
+        naming,
+        folder,
+        theirs
+      )
+      CibSync(ring, given) where ring == synced and not wantsCib => adopt(given, isForeignTo(from))
+      CibSupplied(ring, given) where ring == synced and wantsCib => {
+        wantsCib := false
+        adopt(given, isForeignTo(from))
+      }
       ConflictReport(revisions) => conflicts[from] := revisions
       RequestSubmitted(id, order, base) where phase == Accepting => apply(id, order, base, from)
       Applied(asker, id) where asker == self and id in keys(pending) => confirm(id, from)
@@ -254,13 +277,14 @@ machine Replicator {
   fn isOwnRequest(ring: Ring, asker: Node, id: int): bool = ring == synced and asker == self and id in keys(pending)
 
   fn allHaveIt(): bool =
-    forall n, offer in offers: offer.revision == offers[self].revision and get(digests, n) == get(digests, self)
+    outsiders == {}
+      and forall n, offer in offers: offer.revision == offers[self].revision and get(digests, n) == get(digests, self)
 
   /// The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
   /// fenced.
   fn newest(): Node {
-    var best = min(replicas)
-    for n, offer in offers {
+    var best = min(replicas - outsiders)
+    for n, offer in offers - outsiders {
       let other = offers[best]
       if older(other.revision, offer.revision)
         or not older(offer.revision, other.revision) and offer.served and not other.served {
@@ -272,12 +296,15 @@ machine Replicator {
 
   /// Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
   /// was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
-  routine adopt(given: Configuration) {
+  routine adopt(given: Configuration, foreign: bool) {
     let before = configuration()
-    if given != before {
+    if foreign {
+      setAside()
+      store(given)
+    } else if given != before {
       let untraced = before.imported == Some(revision()) and given.imported != None
       let conflict = not untraced and not descends(given.lineage, revision())
-      if conflict { discarded := take([before] + discarded, mostDiscarded) }
+      if conflict { preserve(before) }
       emit Superseded(old: revision(), new: given.lineage[0], preserved: before in discarded)
       store(given)
     }
@@ -285,8 +312,11 @@ machine Replicator {
     if discarded != [] {
       emit Announce(msg: ConflictReport(revisions: [d.lineage[0] for d in discarded]))
     }
-    emit Synchronized(cluster: effective(given), changed: redefined(before, given))
+    let now = correct(given, {})
+    let changed = if foreign then { r.name for r in before.cluster.cib.resources } else redefined(before, given)
+    emit Synchronized(cluster: effective(now), changed: changed)
   }
+  routine preserve(loser: Configuration) { discarded := take([loser] + discarded, mostDiscarded) }
 
   /// Sends the pending requests on the new ring, and starts to accept requests.
   on Serving(quorate) {
@@ -301,6 +331,7 @@ machine Replicator {
     if revision().ring.seq == 0 {
       store(configuration() with { lineage: [Revision(ring: synced, epoch: 0)] })
     }
+    storeCorrection()
     emit InForce(ring: synced, revision: revision())
   }
 
@@ -308,6 +339,7 @@ machine Replicator {
 
   on SubmitRequest(id, order) {
     when id not in keys(pending) else "the request is already pending"
+    if wantsCib and order == RequestShutdown { emit Drain }
     if order is Revise(_) and exists _, p in pending: p.order is Revise(_) {
       // The edit log detects a repetition only of each node's last edit, so a node can have only one edit pending.
       emit RequestAnswered(id, done: false)
@@ -370,7 +402,7 @@ machine Replicator {
       return true
     }
     if edit.resolves { forgetConflicts() }
-    revise(
+    reviseCorrected(
       redefining(
         results[0],
         edit.changed
@@ -420,7 +452,7 @@ machine Replicator {
     let before = configuration()
     let touched = changed + { name for name, at in before.defined where at.epoch > base }
     forgetConflicts()
-    revise(
+    reviseCorrected(
       redefining(
         cluster,
         touched
@@ -447,13 +479,9 @@ machine Replicator {
   /// Adds and removes nodes, as `cluster/nodelist` has decided.
   on AmendNodes(added, removed) {
     let before = configuration()
-    let now = withNodesChanged(
-      NodeMapping(nodes: before.cluster.cib.nodes, hosts: before.cluster.hosts),
-      added,
-      removed
-    )
-    let cluster = before.cluster with { hosts: now.hosts, cib: before.cluster.cib with { nodes: now.nodes } }
-    revise(before with { cluster: cluster, standby: before.standby - removed })
+    let cluster = withMapping(before.cluster, withNodesChanged(mappingOf(before.cluster), added, removed))
+    let now = correct(before with { cluster: cluster, standby: before.standby - removed }, {})
+    revise(now)
   }
 
   /// Stores a configuration as the next revision, and passes it to the controller.

@@ -7,6 +7,9 @@ use totem/types: Ring
 /// `confirmEpoch` in `cluster/replication`). The initial CIB has epoch 0, and ring 0 until a quorate ring has used it.
 type Revision = { ring: Ring, epoch: int }
 
+/// The revision of a node's initial CIB that no ring has used.
+fn unused(node: Node): Revision = Revision(ring: Ring(rep: node, seq: 0), epoch: 0)
+
 /// The order of revisions. An unchanged initial CIB is older than any other. Otherwise the ring counts before the epoch, as the term
 /// does in Raft: any number of changes that a partition interrupted lose to one change that a later ring acknowledged.
 fn older(one: Revision, other: Revision): bool =

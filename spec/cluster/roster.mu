@@ -1,6 +1,8 @@
 /// Maintains the mapping from node ids to the CIB's nodes as `cluster/nodelist` adds and removes nodes.
 
 use cluster/nodelist: Roster
+use cluster/outcomes: nodeHistoryOf
+use cluster/peers: activeIn, isOnline
 use policy/cib: Cib, NodeEntry
 use policy/unpack/options: optionsOf
 use policy/state: Options
@@ -9,12 +11,22 @@ use policy/state: Options
 type NodeMapping as "Seating" = { nodes: list<NodeEntry>, hosts: map<Node, int> }
 
 /// The input for `cluster/nodelist`: quorum, the nodes' names, and the absent nodes that can safely be removed.
-fn rosterOf(cib: Cib, hosts: map<Node, int>, members: set<Node>): Roster =
+fn rosterOf(cib: Cib, hosts: map<Node, int>, members: set<Node>, started: bool): Roster =
   Roster(
     quorate: cib.quorate,
+    started: started,
+    active: members - keys(hosts) + { n for n, h in hosts where cib.nodes[h].nodeState != None and mayRunAny(cib, h) },
     names: { n: cib.nodes[h].name for n, h in hosts },
     gone: { n for n, h in hosts - members where runsNothing(cib.nodes[h], optionsOf(cib)) }
   )
+
+/// Whether a node is online, or would be fenced before all its resources ran elsewhere.
+fn mayRunAny(cib: Cib, host: int): bool {
+  let node = cib.nodes[host]
+  if isOnline(node) { return true }
+  let options = optionsOf(cib)
+  return not runsNothing(node, options) or options.fencing and activeIn(nodeHistoryOf(node)) != []
+}
 
 /// Whether an absent node is assumed to run no resources: it was fenced, it shut down, or the cluster would not fence it anyway.
 fn runsNothing(node: NodeEntry, options: Options): bool =

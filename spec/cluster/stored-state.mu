@@ -9,7 +9,8 @@ use cluster/revisions: Revision
 type DamageResponse = RejoinWithoutState | RefuseToStart
 
 /// A node without its state may reuse a ring id. Controllers tolerate that, since they compare digests as well as revisions (see
-/// `ClusterLostDisk`), and the other members supply the CIB. The clients of a node without resources may rely on unique ring ids.
+/// `ClusterLostDisk`), and it runs nothing until a member or the operator supplies a CIB (see `cluster/provenance`). The clients of a
+/// node without resources may rely on unique ring ids.
 fn responseToDamage(runsResources: bool): DamageResponse = if runsResources then RejoinWithoutState else RefuseToStart
 
 /// The configuration from format 1, which stored the controller's replica with its status. Only the configuration and standby carry over.

@@ -35,6 +35,16 @@ export function encryptedLike(before: string, text: string): string {
   return body && key ? encryptChunks(Buffer.from(key, 'base64url'), text, chunksIn(body)) : text
 }
 
+/** Encrypts an encrypted text again, with a key that follows from its present one and `salt`. */
+export function withDerivedKey(text: string, salt: string): string {
+  return encrypted(decrypted(text), size => createHmac('sha256', text).update(salt).digest().subarray(0, size))
+}
+
+/** The key of an encrypted text. */
+export function keyIn(text: string): string | undefined {
+  return text.startsWith(prefix) ? text.slice(text.lastIndexOf(':') + 1) : undefined
+}
+
 /** Returns plain text unchanged. Returns an empty string if the text is damaged or its key was blanked. */
 export function decrypted(text: string): string {
   if (!text.startsWith(prefix)) return text

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '62dba57d97a070720abbbda13c97f66587842cea11696672d79c07e1e6c58db1',
+  hash: 'c495acdd4e25000f56424893950957bc30626bd2003c173de2f2914c9658c8bd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '0c70d1ef2b3ea37fc1ef671aab60d2b1de5ae3d2307531b6fb5e65be9d1956a9',
+  hash: '8033a591fa780337f6be4cdeded5fc8ea7dc4675add33c16f5901f0584a48364',
   config: settings.fields,
   phases: [],
   state: rules.state,

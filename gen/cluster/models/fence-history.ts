@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'f8f1be77e8b5313c3e200146011a3dd52f1763c48b73ab1d557132377ea407b2',
+  hash: '6e1ff09e2a40144fc9a597bb19a6a30ed9f74173398c4259ff9e69322b1be83f',
   config: settings.fields,
   phases: [],
   state: rules.state,

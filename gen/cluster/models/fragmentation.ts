@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '6715aff3a8c9dcbbbbd7608cb0780aaeb9d6917a5104789f97870df18ce348a3',
+  hash: '14630c576bdd92a3c4b7092257980b19e6b7a7832e3b1bd4abe54de60fe32387',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '14e35db0f225bb76e8326b800f3c31f1693670f6397e192fda946bd4dcdedc04',
+  hash: '802ea17a9c08984901f4067361bc2b6a95347d8adcbbaf5560fab66272d56129',
   config: settings.fields,
   phases: [],
   state: rules.state,

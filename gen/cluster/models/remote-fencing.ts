@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'e4691b161673cc34252a13b5f10ee3e574661e1656d59a78c7f18c9cfdcb9358',
+  hash: '5ce8c9b3e913170022559ff0249a4c101e80957c03ca0a89ea64e8ba8a5805e5',
   config: settings.fields,
   phases: [],
   state: rules.state,

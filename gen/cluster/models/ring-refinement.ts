@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'c7c97471d6307266cfa41836dd63920d62dd945917b8f99b9e80141646153cfc',
+  hash: '5c778a1b9bfa5d72c5f5538a4fd798bc560356364002f464eb79b22a6e753592',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '5fbf027342037ff82a8041520b9b1d7ad769523330136f7a441de4dd73bec56c',
+  hash: 'd8aa369c27ed6849b2788c48eeb93a1efbbe017c955351999e46647c6f588c7e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'f7360b1f9a692525a6c7e69f4db663fea597eb3c23ff86cd2abcc6d94e103f5f',
+  hash: 'c6152f0d7ddf955d68edf57acc17d8ef0f6e750f88c3c26d3c2052b93b9c248a',
   config: settings.fields,
   phases: [],
   state: rules.state,

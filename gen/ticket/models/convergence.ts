@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'cd11c02724ec360b3b03df0c232768e6465b254ccba042a52ba029bc61e5856a',
+  hash: 'd564b7afa307d12fd75c4045240e8df4ef1879bb552eb3a926f6055e5e443ff8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '8c61db2c9d5099c34eefab397ca0a3622e5f6f3b3801f907bd62a2c34a287247',
+  hash: 'a1d76289301c3f13b9b36b88bf19342d4140c103bae3993c4418b3b541ff02cd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -6,11 +6,12 @@
 use cluster/calendar: datedParameters
 use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, jobFor, withOutdatedParameters
 use cluster/fence-levels: barredOn
-use cluster/peers: asOnline, withNodeHistory
+use cluster/peers: asOnline, isClean, withNodeHistory
 use cluster/progress: indexOf
 use cluster/restarts: changesPromotionScores, hostsWithChanges, restartsUnderWay
 use cluster/steps: withHostsRemapped, runScheduler
 use cluster/cleanup: CleanupRequest, afterCleanup, inactiveAndManagedAgain, resourcesOf, withStoppedInDoubt
+use cluster/versions: identityProtocol
 use cluster/messages: Cluster, Reconfigured, ApplyRequest, TicketsChanged, AttributesChanged, FencingOrdered
 
 part of Controller {
@@ -128,6 +129,16 @@ part of Controller {
     }
   }
 
+  /// Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
+  fn isRenumbered(node: Node, name: text): bool {
+    let before = replica.cluster
+    return
+      before.cib.nodes[before.hosts[node]].name != name
+        and ringProtocol >= identityProtocol
+        and node not in online()
+        and exists other in before.cib.nodes: other.name == name and not isClean(other)
+  }
+
   /// Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
   routine configure(given: Cluster, changed: set<text>) {
     own := withOutdatedParameters(own, changed)
@@ -140,7 +151,7 @@ part of Controller {
       tickets: before.cib.tickets
     }
     for n, h in given.hosts {
-      if n in keys(before.hosts) {
+      if n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name) {
         let old = before.cib.nodes[before.hosts[n]]
         cib.nodes[h] := withNodeHistory(
           cib.nodes[h] with { nodeState: old.nodeState },

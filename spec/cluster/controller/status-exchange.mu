@@ -14,7 +14,7 @@ use cluster/outcomes: emptyHistory, isConfigured, withPendingOperation, withOutd
 use cluster/migration: migratable
 use cluster/peers: absenceOf, fromAbsences, asShutDown, asFenced, asOnline
 use cluster/messages: SequenceNumber, Replica, MemberStatus, Announce, Synchronized, Serving, Execute,
-  SatellitesSupported, satellitesOf, ringNodesOf
+  SatellitesSupported, StateSetAside, satellitesOf, ringNodesOf
 
 part of Controller {
   /// In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
@@ -43,6 +43,10 @@ part of Controller {
     doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)
     configure(cluster, changed + datedParameters(replica.cluster.cib) + datedParameters(cluster.cib))
     if satellitesOf(cluster) == {} { sendStatusReport() }
+  }
+
+  on StateSetAside(established) {
+    if not established { seen := {} }
   }
 
   on SatellitesSupported { sendStatusReport() }

@@ -25,7 +25,7 @@ use cluster/ticket-loss: afterOpposites, fencingMembersFirst, assumingActive, as
   handsOverByFencing, mayRunWithoutTicket, urgentSteps, isVacated, underDeadman, withoutStartupFencing, withoutTicket,
   withoutWaitingStarts
 use cluster/versions: oppositesProtocol, fencedOppositeProtocol, membersFirstProtocol, notifiesOnceProtocol,
-  reloadFollowsProtocol, demotedProbeProtocol, timelyExpiryProtocol
+  reloadFollowsProtocol, demotedProbeProtocol, timelyExpiryProtocol, identityProtocol
 use cluster/recheck: nextExpiryIn
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
@@ -54,7 +54,15 @@ part of Controller {
     }
     if nextExpiry != None and idle() { requestReading() }
     if remotes != {} and idle() { emit RemotesSettled(nodes: online() - members) }
-    emit RosterChanged(roster: rosterOf(replica.cluster.cib, replica.cluster.hosts - toSet(values(remotes)), members))
+    var roster = rosterOf(
+      replica.cluster.cib,
+      replica.cluster.hosts - toSet(values(remotes)),
+      members,
+      not awaitingNodes
+    )
+    // A node that has left unmanaged resources active must stay in the CIB, or they would be started a second time.
+    if ringProtocol >= identityProtocol { roster.gone := roster.gone - roster.active }
+    emit RosterChanged(roster)
   }
 
   /// Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the

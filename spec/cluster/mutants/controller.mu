@@ -39,7 +39,7 @@ mutant HigherIdWins of Replicator on PairChanges {
 
 /// A quorate ring raises the revision without a change, so a stale node and a blank one outrank the node with the latest change.
 mutant QuorumRaisesRevision of Replicator on ClusterLostDisk {
-  change `revision: revision(), served: served` to `revision: Revision(
+  change `revision: offeredRevision(), served: served` to `revision: Revision(
     ring: if served then synced else revision().ring, epoch: 1 + revision().epoch), served: served`
   caught by neverReverted
 }

@@ -29,6 +29,7 @@ import { loadCib } from '../shared/load-cib.ts'
 import { protectFromLoad } from '../shared/real-time.ts'
 import { withDefaults } from './installed.ts'
 import type { NodeOptions } from './options.ts'
+import { sharedName } from './refusals.ts'
 import { listedMembers, loaded, type Running, reloadableConfiguration } from './reread.ts'
 import { satellitesOf } from './satellites.ts'
 import { optimiseForTraffic } from './v8-tuning.ts'
@@ -73,6 +74,8 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   if (satelliteList && 'wrong' in satelliteList) return fail(satelliteList.wrong.join('\nmuster node: '), misuse)
   const watchdog = watchdogOf(options, conf)
   if (watchdog && 'wrong' in watchdog) return fail(watchdog.wrong, misuse)
+  const namesake = options.cib === undefined ? undefined : sharedName(conf)
+  if (namesake !== undefined) return fail(namesake, misuse)
   const members = listedMembers(conf)
   const folder = options.state ?? path.join('.muster', `node-${self}`)
   // A node that has run before continues with its stored CIB, whatever the file contains.

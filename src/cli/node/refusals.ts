@@ -32,7 +32,7 @@ export function refusedChange(
   return (
     changedTransport(before.source.conf, conf) ??
     movedNode(before, now) ??
-    (resources ? refusedWithResources(before.nodes, now) : undefined)
+    (resources ? (sharedName(conf) ?? refusedWithResources(before.nodes, now)) : undefined)
   )
 }
 
@@ -89,6 +89,14 @@ function refusedWithResources(before: Nodes, { source: { conf }, nodes }: Loaded
   return renumbered < 0
     ? undefined
     : `${position(renumbered)}: a reload cannot change the nodeid of a node; ${inTwoSteps('it')}`
+}
+
+/** The CIB and the fence devices know a machine by its name alone, in any case of letters. */
+export function sharedName(conf: CorosyncConf): string | undefined {
+  const names = conf.nodes.map(({ name, address }) => (name ?? address).toLowerCase())
+  const second = names.findIndex((name, i) => names.indexOf(name) < i)
+  if (second < 0) return undefined
+  return `${positionOf(conf, `nodelist.node.${second}.name`)}: two nodes are called ${names[second]}; with resources, each needs its own name`
 }
 
 function inTwoSteps(what: string): string {

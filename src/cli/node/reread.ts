@@ -117,12 +117,12 @@ const knetOptions = 'crypto_cipher crypto_hash keyfile mcastport'
 
 /** Lists the options that changed since startup and need a restart. `wire` is given only for knet. */
 function needingRestart(
-  { first, resources, watchdog, satellites }: Running,
+  { first, watchdog, satellites }: Running,
   now: CorosyncConf,
   wire: TransportConfig | undefined,
 ): string[] {
   const before = first.source.conf
-  const applied = ['ring0_addr', quorumOptions, !resources && 'name', !watchdog && totemOptions, wire && knetOptions]
+  const applied = ['ring0_addr name', quorumOptions, !watchdog && totemOptions, wire && knetOptions]
   const changeable = applied.flatMap(names => (names ? names.split(' ') : []))
   const options = (conf: CorosyncConf) =>
     printCorosyncConf({ ...conf, nodes: conf.nodes.filter(({ id }) => before.nodes.some(one => one.id === id)) })

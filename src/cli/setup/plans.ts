@@ -54,7 +54,9 @@ export function newCluster(root: string, name: string, words: readonly string[])
     ],
     preview: `==> ${files.conf} <==\n${texts.conf}\n==> ${files.cib} <==\n${texts.cib}`,
     notes: exists(stored)
-      ? [`a node has stored a CIB in ${path.dirname(stored)}, and ignores the first CIB until that folder is removed`]
+      ? [
+          `a node has stored a CIB in ${path.dirname(stored)}, which the new cluster adopts if it has the same machines; move that folder away on each to start from the first CIB`,
+        ]
       : [],
     steps: stepsToStart(conf, { root, local: localOf(root, conf.nodes), files: all, edited: all }),
   }

@@ -1,3 +1,4 @@
+import { isIP } from 'node:net'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
@@ -71,5 +72,9 @@ async function loaded<T extends Pick<Loaded, 'diagnostics'>>(
 
 /** Lists the nodes under the names that a CIB uses for them. */
 export function membersOf({ nodes }: CorosyncConf): readonly Member[] {
-  return nodes.map(({ id, name, address }) => ({ id, name: name ?? address }))
+  return nodes.map(({ id, name, address }) => ({
+    id,
+    name: name ?? address,
+    ...(name === undefined && isIP(address) !== 0 && { unnamed: true }),
+  }))
 }

@@ -85,4 +85,11 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
       'target. A node refuses such a CIB at its first start, and any change that adds such a mistake. A stored CIB still loads, ' +
       'and its mistakes do not block other changes.',
   },
+  CB016: {
+    title: 'A node of the CIB disagrees with the nodelist',
+    explanation:
+      'The nodelist of corosync.conf says which machine has which id and name, so the CIB is corrected to it. An entry keeps its ' +
+      'attributes, and goes to the node with its name or else to the one with its id. Any other entry is removed. Fence devices and ' +
+      'constraints that name a node stay as they are.',
+  },
 }

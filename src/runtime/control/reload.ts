@@ -4,7 +4,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { QuorumAnswer } from '../groups/quorum.ts'
 import type { Host } from '../host/host.ts'
 import type { Log } from '../host/log.ts'
-import { readAuthkeys } from '../ring/authkey.ts'
+import { type Authkey, readAuthkeys } from '../ring/authkey.ts'
 import type { KnetSettings } from '../ring/knet/settings.ts'
 import type { Transport } from '../ring/udp.ts'
 import type { MachineConfig } from './configure.ts'
@@ -61,7 +61,8 @@ interface ReloadParts<Nodes> {
   readonly configuration: Configuration<Nodes>
   /** Returns the reason if the running node cannot adopt an otherwise valid nodelist. */
   readonly objection?: (next: Nodes) => string | undefined
-  readonly relist: (nodes: Nodes) => void
+  /** `keys` is absent if the keys were not read again. */
+  readonly relist: (nodes: Nodes, next: LoadedConf<Nodes>, keys: readonly Authkey[] | undefined) => void
   readonly transport: Pick<Transport, 'rekey' | 'knet'>
   readonly configure: Host['configure']
   readonly command: (signal: Named) => QuorumAnswer
@@ -116,7 +117,7 @@ export function reloader<Nodes>(parts: ReloadParts<Nodes>): Reloader {
     current = next
     if (keys) transport.rekey(keys, next.wire.knet)
     links?.commit()
-    parts.relist(next.nodes)
+    parts.relist(next.nodes, next, keys)
     return undefined
   }
 

@@ -67,6 +67,13 @@ export function replaceFile(files: Files, file: string, text: string): void {
   }
 }
 
+/** The first of the numbered names, from 1, that no file has. */
+export function unusedName(files: Files, nameOf: (count: number) => string): string {
+  let count = 1
+  while (files.size(nameOf(count)) !== undefined) count++
+  return nameOf(count)
+}
+
 /** Whether a call failed for lack of blocks, inodes or quota. After such an error from `replaceFile`, the old file is in place. */
 export function isNoSpace(error: unknown): boolean {
   const { code, errno } = (error ?? {}) as NodeJS.ErrnoException

@@ -5,9 +5,9 @@ import type { NodeId } from '../../core/machine.ts'
 import type { NodeState, Stack } from '../../core/stack.ts'
 import { decodeKept, encodeKept } from '../../trace/events.ts'
 import type { Json } from '../../trace/values.ts'
-import { type Files, isNoSpace, realFiles } from './files.ts'
+import { type Files, isNoSpace, realFiles, unusedName } from './files.ts'
 import { PortError } from './host.ts'
-import { differences } from './journal.ts'
+import { differences, journalFile } from './journal.ts'
 import { openReserve, type Reserve } from './reserve.ts'
 import { readStateFile, readText, type StateFile, type Stored, StoreError, stateWriter } from './state-file.ts'
 
@@ -214,9 +214,12 @@ function load(
   const found = readStateFile(files, file, self)
   if (found === undefined) return { kept: { incarnation: 0 } }
   if ('damage' in found) return { kept: handleDamage(file, found.damage, options) }
-  if (reserve.found === 'damaged')
-    return { kept: handleDamage(file, 'neither copy of its reserve matches its checksum', options) }
-  const record = reserve.found?.base === found.checksum ? reserve.found : undefined
+  if (reserve.found === 'damaged') {
+    const why = 'neither copy of its reserve matches its checksum'
+    if (!options.onDamage) throw refusal(file, why)
+    options.onDamage(`${file} is intact, but ${why}. Changes that were made while the disk was full may be lost`)
+  }
+  const record = typeof reserve.found === 'object' && reserve.found.base === found.checksum ? reserve.found : undefined
   const incarnation = (record ?? found).lives
   const json = record ? (jsonWithDelta(found.kept as Json, record.delta) as Stored | null) : found.kept
   if (json === null) return { kept: { incarnation }, found }
@@ -228,15 +231,22 @@ function load(
   return { kept: { incarnation, state }, found }
 }
 
-function handleDamage(file: string, why: string, { files = realFiles, onDamage }: StoreOptions): LoadedState {
-  const damaged = `is damaged: ${why}`
+function refusal(file: string, why: string): StoreError {
   const advice = 'Move it away and start this node while the others are running: it then joins them without its state'
-  if (!onDamage) throw new StoreError(file, `${damaged}. ${advice}`)
+  return new StoreError(file, `is damaged: ${why}. ${advice}`)
+}
+
+/** Renames the state file and its journals, without replacing those of an earlier damage. */
+function handleDamage(file: string, why: string, { files = realFiles, onDamage }: StoreOptions): LoadedState {
+  if (!onDamage) throw refusal(file, why)
+  const aside = unusedName(files, count => `${file}.damaged${count > 1 ? `-${count}` : ''}`)
   try {
-    files.rename(file, `${file}.damaged`)
+    for (const slot of ['a', 'b'] as const)
+      if (files.size(journalFile(file, slot))) files.rename(journalFile(file, slot), journalFile(aside, slot))
+    files.rename(file, aside)
   } catch (error) {
-    throw new StoreError(file, `${damaged}, and it cannot be renamed: ${(error as Error).message}`)
+    throw new StoreError(file, `is damaged: ${why}, and it cannot be renamed: ${(error as Error).message}`)
   }
-  onDamage(`${file} ${damaged}. It is kept as ${file}.damaged; this node rejoins without its state`)
+  onDamage(`${file} is damaged: ${why}. It is kept as ${aside}; this node rejoins without its state`)
   return { incarnation: 0 }
 }

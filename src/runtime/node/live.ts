@@ -4,8 +4,10 @@ import { type Daemon, type DaemonOptions, largeReserveBytes, type ServedHost, st
 import { transportService } from '../daemon/ring-services.ts'
 import { realSystem } from '../daemon/system.ts'
 import type { Request } from '../protocol/request.ts'
+import { salvage } from '../resources/lost-state.ts'
 import { withCurrentCib } from '../resources/migration.ts'
 import { type ParentOptions, parentService } from '../satellites/parent-service.ts'
+import { nodeDescriber } from './cluster-files.ts'
 import { createPeers, type PeerOptions, type Peers } from './peers.ts'
 import * as service from './services.ts'
 import { openStatusPage, recentEvents, type StatusPageOptions } from './status-page.ts'
@@ -65,11 +67,13 @@ export async function startLive(given: LiveOptions): Promise<Live> {
     const parent =
       parenthood && parentService(node, parenthood, { host: () => host, counters: transport.counters, log })
     if (parent) daemon.serve([{ close: parent.links.close }])
+    const lost =
+      responseToDamage(options.members !== undefined) === 'RejoinWithoutState'
+        ? salvage(daemon.system.files, options.folder, node.self, log)
+        : undefined
     host = daemon.host(node, {
       ...sendPorts(transport, parent),
-      ...(responseToDamage(options.members !== undefined) === 'RejoinWithoutState' && {
-        onDamage: text => log('state', text, 'error'),
-      }),
+      ...(lost && { onDamage: lost.onDamage }),
       ...(options.members && {
         adapt: withCurrentCib,
         reserveBytes: largeReserveBytes,
@@ -77,7 +81,11 @@ export async function startLive(given: LiveOptions): Promise<Live> {
       }),
     })
     peers = createPeers({ names: new Map(), members: [], ...options }, transport, host)
-    const ring = service.ringNode({ node, daemon, host, transport, peers, parent }, options)
+    const describer =
+      lost &&
+      options.configuration &&
+      nodeDescriber(host, options.configuration.first, parenthood?.listing, lost.isDamaged())
+    const ring = service.ringNode({ node, daemon, host, transport, peers, parent, describer }, options)
     host.serve(services.flatMap(create => create(ring, options)))
     if (options.ipc) await service.serveIpc(ring)
     const address = `${options.addresses.get(node.self)}:${options.port}`

@@ -18,6 +18,7 @@ import { createViews } from '../groups/views.ts'
 import type { RingContext } from '../ipc/library.ts'
 import { withTools } from '../pacemaker-tools/service.ts'
 import type { Member } from '../resources/cluster.ts'
+import { whyNotRenamed } from '../resources/introductions.ts'
 import { resourceMetrics } from '../resources/metrics.ts'
 import { whyNotUnlisted } from '../resources/remote/nodes.ts'
 import { type ResourceServiceOptions, resourceService } from '../resources/service.ts'
@@ -27,6 +28,7 @@ import type { Transport } from '../ring/udp.ts'
 import { nodeLists } from '../satellites/listing.ts'
 import type { ParentService } from '../satellites/parent-service.ts'
 import { steeringService } from '../satellites/steering.ts'
+import { type NodeDescriber, nodelistOf } from './cluster-files.ts'
 import { decisionLog, memberLog } from './logs.ts'
 import type { Nodes, Peers } from './peers.ts'
 
@@ -37,6 +39,8 @@ interface NodeParts {
   readonly transport: Transport
   readonly peers: Peers
   readonly parent: ParentService | undefined
+  /** Present if the node runs resources. */
+  readonly describer: NodeDescriber | undefined
 }
 
 /** The parts of a running node that its services share. */
@@ -66,8 +70,11 @@ export function ringNode(parts: NodeParts, { watchdog, configuration }: Watchdog
       transport,
       configure: host.configure,
       command: quorum.command,
-      objection: next => whyNotUnlisted(node, host.state(), next.satellites?.file, parent?.listing().file),
-      relist: nodes => {
+      objection: next =>
+        whyNotUnlisted(node, host.state(), next.satellites?.file, parent?.listing().file) ??
+        whyNotRenamed(node, host.state(), nodelistOf(next).names),
+      relist: (nodes, next, keys) => {
+        parts.describer?.reloaded(next, keys)
         peers.relist(nodes)
         if (nodes.satellites) parent?.relist(nodes.satellites)
       },
@@ -163,10 +170,17 @@ export interface ResourceOptions extends ResourceServiceOptions {
   readonly members?: readonly Member[]
 }
 
-export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers }, options) => {
+export const resources: NodeService<ResourceOptions> = ({ daemon, host, peers, describer }, options) => {
   if (!options.members) return []
   const controller = resourceService(daemon, host, options, peers.members, withTools)
-  return [memberLog(peers.nameOf, daemon.log), decisionLog(daemon.log), controller, peers, resourceMetrics(host)]
+  return [
+    describer ?? {},
+    memberLog(peers.nameOf, daemon.log),
+    decisionLog(daemon.log),
+    controller,
+    peers,
+    resourceMetrics(host),
+  ]
 }
 
 export interface IpcOptions {

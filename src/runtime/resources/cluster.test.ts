@@ -21,7 +21,7 @@ describe('nodes of the ring', () => {
     )
     expect([...hosts].map(([id, at]) => [id, read.nodes.items[at]?.name])).toEqual([
       [1, 'alpha'],
-      [2, 'b'],
+      [2, 'beta'],
     ])
     expect(read.nodes.size).toBe(3)
   })

@@ -1,13 +1,15 @@
-import { type Cluster, ClusterShape } from '../../../gen/cluster/messages.ts'
+import { reconciled } from '../../../gen/cluster/identity.ts'
+import { type Cluster, ClusterShape, mappingOf, withMapping } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { NodeId } from '../../core/machine.ts'
-import { mapOf, rec } from '../../core/value.ts'
+import { mapOf, rec, setOf } from '../../core/value.ts'
 import { cibFrom, findingsIn, readCib } from '../../formats/cib/read-cib.ts'
 import { isSecretName, masked } from '../../formats/cib/secrets.ts'
-import { bare } from '../../formats/cib/verbatim.ts'
+import { bare, printVerbatim, readVerbatim } from '../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { withCalendar } from '../../policy/calendar.ts'
+import { unameOf } from '../../policy/edits/tree.ts'
 import { inputOf, type PolicyInput } from '../../policy/input.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { satellitesIn } from '../../policy/satellites.ts'
@@ -17,14 +19,9 @@ import { limitationsOf } from '../../policy/support/limitations.ts'
 import { withoutRemotes } from '../../policy/support/on-ring.ts'
 import { encrypted } from '../../trace/encrypted.ts'
 import { textOf } from '../../trace/values.ts'
+import { correctionsOf, isMachine, type Member, namesOf, withNodesOf } from './node-names.ts'
 
-/** A ring node with its name. */
-export interface Member {
-  readonly id: NodeId
-  readonly name: string
-  /** Set with a dynamic nodelist: a CIB that does not list the node gains it only when the node joins. */
-  readonly unseen?: true
-}
+export type { Member }
 
 export function entryIn({ cib, hosts }: Cluster, id: NodeId): NodeEntry | undefined {
   return cib.nodes.items[hosts.get(id) ?? -1]
@@ -42,6 +39,10 @@ export interface Admission {
   readonly known?: () => ReadonlySet<string>
   /** Whether this satellite may be a node of the CIB. Without it, any may. */
   readonly isListed?: ((id: NodeId) => boolean) | undefined
+  /** The satellites that corosync.conf names. */
+  readonly satellites?: readonly Member[] | undefined
+  /** The text is the result of correcting its nodes. */
+  readonly corrected?: true
   /** The tree that the text was printed from. Its lines and columns refer to the author's input. */
   readonly tree?: Element | undefined
 }
@@ -52,8 +53,8 @@ export function withEncryptedSource(cluster: Cluster): Cluster {
 }
 
 /**
- * Compiles a CIB to the controller's input. Members that it does not list are added, as in Pacemaker. Its status is dropped, since it
- * describes an earlier run or another cluster.
+ * Compiles a CIB to the controller's input. Its nodes are corrected to `members`, with a warning unless they are only added. Its status is
+ * dropped, since it describes an earlier run or another cluster.
  */
 export function clusterOf(
   text: string,
@@ -89,11 +90,25 @@ export function clusterOf(
     if (error instanceof Intractable) return refused('CB003', error.message)
     throw error
   }
-  const hosts = [...members, ...satellites].flatMap(({ id, name }) => {
-    const at = input.nodes.findIndex(node => node.id === String(id) || node.name === name)
-    return at < 0 ? [] : [[id, at] as const]
+  const written = childrenOf(within(root, 'configuration', 'nodes'), 'node').filter(isMachine)
+  const hosts = [...members, ...satellites].flatMap(({ id }) => {
+    const entry = written.find(one => one.attributes.id === String(id))
+    return entry ? [[id, input.nodes.findIndex(node => node.name === unameOf(entry))] as const] : []
   })
-  const cluster = rec({ source: text, cib: withCalendar(input), hosts: mapOf(hosts) }) as Cluster
+  const asWritten = rec({ source: text, cib: withCalendar(input), hosts: mapOf(hosts) }) as Cluster
+  // A client that checks a file has no nodelist.
+  const cluster = members.length > 0 ? withListedNames(asWritten, members, admission) : asWritten
+  const corrections = members.length > 0 ? correctionsOf(written, cluster).slice(0, maxFindings) : []
+  if (corrections.length > 0 && !admission.corrected) {
+    const right = withNodesOf(tree ?? (readVerbatim(text, file).root as Element), cluster)
+    const again = clusterOf(printVerbatim(withoutStatus(right)), file, members, {
+      ...admission,
+      tree: right,
+      corrected: true,
+    })
+    const warnings = corrections.map(one => at(one.at, 'warning', correctionCode, one.message))
+    return again.cluster ? { cluster: again.cluster, diagnostics: [...diagnostics, ...warnings] } : again
+  }
   const size = textOf(ClusterShape, cluster).length
   if (size <= maxCompiledBytes) return { cluster, diagnostics }
   const mib = (bytes: number) => `${Math.ceil(bytes / 2 ** 20)} MiB`
@@ -101,12 +116,20 @@ export function clusterOf(
   return refused('CB007', message)
 }
 
+export const correctionCode = 'CB016'
+
+function withListedNames(cluster: Cluster, members: readonly Member[], { satellites }: Admission): Cluster {
+  const required = setOf(members.flatMap(one => (one.unseen ? [] : one.id)))
+  return withMapping(cluster, reconciled(mappingOf(cluster), namesOf(members, satellites), required))
+}
+
 function withoutStatus(root: Element): Element {
   return { ...root, children: root.children.filter(one => one.name !== 'status') }
 }
 
 function whyNoSatellite({ id, name }: Member, members: readonly Member[], { isListed }: Admission): string | undefined {
-  if (members.some(one => one.id === id || one.name === name)) return 'a ring node cannot have type="remote"'
+  if (members.some(one => one.id === id || one.name.toLowerCase() === name.toLowerCase()))
+    return 'a ring node cannot have type="remote"'
   return isListed?.(id) === false ? `there is no satellite with nodeid ${id} in corosync.conf` : undefined
 }
 
@@ -160,7 +183,10 @@ function withMembers(root: Element, members: readonly Member[]): Element {
   const listed = childrenOf(nodes, 'node').map(one => one.attributes)
   const { line, column } = nodes ?? configuration
   const added = members
-    .filter(({ id, name, unseen }) => !unseen && !listed.some(one => one.id === String(id) || one.uname === name))
+    .filter(
+      ({ id, name, unseen }) =>
+        !unseen && !listed.some(one => one.id === String(id) || one.uname?.toLowerCase() === name.toLowerCase()),
+    )
     .map(({ id, name }) => ({ name: 'node', attributes: { id: String(id), uname: name }, children: [], line, column }))
   const all = { name: 'nodes', attributes: {}, line, column, children: [...(nodes?.children ?? []), ...added] }
   const others = configuration.children.filter(one => one !== nodes)

@@ -7,8 +7,15 @@ import { decode, encode, type Json } from '../../trace/values.ts'
 import type { Stored } from '../host/store.ts'
 import { clusterOf, nameIn, withEncryptedSource } from './cluster.ts'
 
-/** Upgrades the stored state of earlier releases. Format 1 was the controller's replica, status included. */
+/** Upgrades the stored state of earlier releases, none of which recorded its home. */
 export function withCurrentCib(stored: Stored): Stored | string {
+  const now = withConfiguration(stored)
+  if (typeof now === 'string' || !now.CibStore) return now
+  return { ...now, CibStore: { ...now.CibStore, recordedHome: stored.CibStore?.recordedHome ?? null } }
+}
+
+/** Format 1 was the controller's replica, status included. */
+function withConfiguration(stored: Stored): Stored | string {
   const old = stored.Controller?.replica as { readonly cluster: { readonly devices?: unknown } } | undefined
   if (!old) return withEditLog(stored)
   const { devices: _, ...withoutDevices } = old.cluster

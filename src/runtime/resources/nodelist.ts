@@ -1,5 +1,6 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import { ringNodesOf } from '../../../gen/cluster/messages.ts'
+import { reconciled, withFreeNames } from '../../../gen/cluster/identity.ts'
+import { mappingOf, ringNodesOf, withMapping } from '../../../gen/cluster/messages.ts'
 import type { Amend, Deferred, Listing, Obstacle } from '../../../gen/cluster/nodelist.ts'
 import { rosterOf } from '../../../gen/cluster/roster.ts'
 import type { Named, NodeId } from '../../core/machine.ts'
@@ -7,7 +8,8 @@ import { mapOf, rec, setOf } from '../../core/value.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { MachineConfig } from '../control/configure.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { clusterOf, type Member } from './cluster.ts'
+import { clusterOf, type Member, nameIn } from './cluster.ts'
+import { type NodeNames, namesOf } from './node-names.ts'
 
 /** The part of a corosync.conf that the machine `Nodelist` uses. */
 export function listingOf({ dynamic, totem, nodes }: CorosyncConf): Listing {
@@ -23,14 +25,28 @@ export function nodelistConfig(conf: CorosyncConf, { id, name }: Member): Machin
   return { listing: listingOf(conf), entry: cluster?.cib.nodes.items[0] ?? null }
 }
 
-/** The nodes for a new CIB. The current nodes are kept while they are listed, or may still run resources. */
-export function membersFor(listed: readonly Member[], { replica, members }: ControllerState): readonly Member[] {
-  if (!listed.some(one => one.unseen)) return listed
-  const ring = ringNodesOf(replica.cluster)
-  const hosts = mapOf([...replica.cluster.hosts].filter(([id]) => ring.has(id)))
-  const { names, gone } = rosterOf(replica.cluster.cib, hosts, members)
-  const kept = [...names].filter(([id]) => !gone.has(id) || listed.some(one => one.id === id))
-  return [...kept.map(([id, name]) => ({ id, name })), ...listed.filter(({ id }) => !names.has(id))]
+/**
+ * The ring nodes for a new CIB, under their `agreed` names. The current nodes are kept while they are listed or may still run resources,
+ * and by any `partial` edit. Such an edit adds no node: one that is marked `unseen` is added only when it joins.
+ */
+export function membersFor(
+  listed: readonly Member[],
+  { replica: { cluster }, members }: ControllerState,
+  { agreed, partial }: { readonly agreed?: NodeNames | undefined; readonly partial?: boolean } = {},
+): readonly Member[] {
+  const dynamic = listed.some(one => one.unseen)
+  const { gone, active } = rosterOf(cluster.cib, cluster.hosts, members, true)
+  const names = withFreeNames(agreed ?? mapOf([]), namesOf(listed))
+  const right = withMapping(cluster, reconciled(mappingOf(cluster), names, setOf([])))
+  const isKept = (id: NodeId): boolean => partial || names.has(id) || active.has(id) || (dynamic && !gone.has(id))
+  const kept = ringNodesOf(right)
+    .items.filter(isKept)
+    .map((id): Member => {
+      const name = nameIn(right, id)
+      return { id, name, ...(names.get(id)?.unnamed && names.get(id)?.name === name && { unnamed: true }) }
+    })
+  const others = listed.filter(({ id, name }) => !right.hosts.has(id) && names.get(id)?.name === name)
+  return [...kept, ...others.map(one => (partial ? { ...one, unseen: true as const } : one))]
 }
 
 const obstacles: Readonly<Record<Obstacle, string>> = {

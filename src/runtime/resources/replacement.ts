@@ -9,7 +9,7 @@ import type { ToolsOf } from '../../policy/support/agents.ts'
 import { limitationsOf } from '../../policy/support/limitations.ts'
 import { encryptedLike } from '../../trace/encrypted.ts'
 import { admit, type Validation } from './admission.ts'
-import { entryIn, type Member } from './cluster.ts'
+import { correctionCode, entryIn, type Member } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
 import { startParametersOf } from './operations.ts'
 
@@ -17,7 +17,7 @@ export interface Replacement {
   readonly cluster: Cluster
   /** The resources whose parameters have changed, and which therefore restart or reload. */
   readonly changed: SortedSet<string>
-  /** Each begins with its line and column. */
+  /** Those that a client can find by itself begin with their line and column. */
   readonly warnings: readonly string[]
 }
 
@@ -30,7 +30,10 @@ export function replacementOf(
   current: Cluster,
   members: readonly Member[],
   toolsOf?: ToolsOf,
-  { lenient, ...validation }: Pick<Validation, 'tree' | 'isListed' | 'previous'> & { readonly lenient?: boolean } = {},
+  {
+    lenient,
+    ...validation
+  }: Pick<Validation, 'tree' | 'isListed' | 'previous' | 'satellites'> & { readonly lenient?: boolean } = {},
 ): Replacement | { readonly error: string } {
   const before = lenient ? configurationOf(current) : undefined
   const known = () =>
@@ -44,10 +47,10 @@ export function replacementOf(
   const lines = (severity: Diagnostic['severity']) =>
     diagnostics
       .filter(one => one.severity === severity)
-      .map(({ span, message }) => `${span.line}:${span.column}: ${message}`)
+      .map(({ span, code, message }) => (code === correctionCode ? message : `${span.line}:${span.column}: ${message}`))
   if (!plain) return { error: lines('error').join('\n') || 'this is not a CIB' }
   // The XML may contain secrets and is recorded in traces, so it is encrypted if the current one is.
-  const cluster = rec({ ...plain, source: encryptedLike(current.source, text) }) as Cluster
+  const cluster = rec({ ...plain, source: encryptedLike(current.source, plain.source) }) as Cluster
   if (!configurationOf(cluster)) return { error: 'the result exceeds the limits on the depth and size of elements' }
   return { cluster, changed: changedIn(current, withTransient(cluster, current)), warnings: lines('warning') }
 }

@@ -1,5 +1,5 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
-import { type Answer, satellitesOf } from '../../../gen/cluster/messages.ts'
+import { type Answer, type Cluster, satellitesOf } from '../../../gen/cluster/messages.ts'
 import type { NoSpace } from '../../../gen/cluster/replication/storage.ts'
 import type { Stale } from '../../../gen/cluster/replication.ts'
 import {
@@ -14,6 +14,7 @@ import type { Node, NodeState } from '../../core/stack.ts'
 import { rec, type Value } from '../../core/value.ts'
 import { keepingStandby, withStandby } from '../../policy/edits/standby.ts'
 import { findNode } from '../../policy/edits/tree.ts'
+import { withDerivedKey } from '../../trace/encrypted.ts'
 import type { Json } from '../../trace/values.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
@@ -23,6 +24,7 @@ import { parsed } from './cib/changes.ts'
 import { createEditor, type Editor, type EditRequest, type Refused } from './cib/editor.ts'
 import { entryIn, type Member, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
+import { wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { membersFor } from './nodelist.ts'
 import { stableRingMs } from './patience.ts'
@@ -65,16 +67,18 @@ export function createRequests(
   /** For each ticket, the last completed request and the ring on which it completed. */
   const ticketsDone = new Map<string, TicketSituation>()
   let count = 0
+  let onSynchronized: (() => void) | undefined
   const controller = () => machineState(node, state(), 'Controller') as ControllerState
-  const nodes = () => membersFor(members(), controller())
+  const replicator = () => machineState(node, state(), 'Replicator')
+  const nodes = (partial = true) => membersFor(members(), controller(), { agreed: replicator()?.names, partial })
   const editor = createEditor(
-    { node, state, patience, members: nodes, revise: edit => order('Revise', { edit }) },
+    { node, state, patience, members: nodes, revise: edit => order('Revise', { edit }), supply },
     context,
   )
 
   async function order(kind: string, fields: Readonly<Record<string, Value>>): Promise<Result> {
-    const [mixed] = versionNotes(node, state())
-    if (mixed !== undefined) return { error: mixed }
+    const [stalled] = [...versionNotes(node, state()), ...wantedCibNotes(node, state())]
+    if (stalled !== undefined) return { error: stalled }
     const id = ++count
     const { quorate: wasQuorate, ring } = controller()
     const answer = new Promise<boolean | Refused>(resolve => waiting.set(id, resolve))
@@ -90,6 +94,21 @@ export function createRequests(
     const why = slow ? `no answer within ${timeoutMs / 1000} s` : 'the membership is changing'
     if (controller().quorate) return { error: `${why}; ${unconfirmed}` }
     return { error: `this partition has no quorum${wasQuorate ? `; ${unconfirmed}` : ''}. ${quorumAdvice}` }
+  }
+
+  /** Gives a CIB to a ring that has none. The barrier shows that all members have stored it. */
+  async function supply(compiled: Cluster): Promise<Result> {
+    // The key identifies the cluster, and this node's present one may be that of another.
+    const given = rec({ ...compiled, source: withDerivedKey(compiled.source, String(system.clock.wall())) }) as Cluster
+    if (!replicator()?.hasQuorum) return { error: `this partition has no quorum. ${quorumAdvice}` }
+    const adopted = new Promise<void>(resolve => (onSynchronized = resolve))
+    sendSignal(rec({ kind: 'SupplyCib', cluster: given }))
+    await awaitWithTimeout(system.clock, patience(), adopted)
+    const isOwn = cluster().source === given.source
+    const result = await order('Barrier', {})
+    return isOwn || 'error' in result
+      ? result
+      : { error: 'a member has supplied its CIB meanwhile, so this one was not loaded' }
   }
 
   function withNode(name: string, then: (id: NodeId) => Result | Promise<Result>): Result | Promise<Result> {
@@ -197,6 +216,7 @@ export function createRequests(
     editor,
     retire: () => sendSignal(rec({ kind: 'Ask', id: ++count, order: rec({ kind: 'Retire' }) })),
     handlerFor: kind => {
+      if (kind === 'Synchronized') return () => onSynchronized?.()
       if (kind === 'Stale')
         return signal => waiting.get((signal as Stale).id)?.({ error: 'the CIB has changed meanwhile', stale: true })
       if (kind === 'NoSpace')

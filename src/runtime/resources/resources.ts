@@ -27,6 +27,7 @@ import { departureRecorder } from './departure.ts'
 import { fenceRequests } from './fence-requests.ts'
 import { fencing } from './fencing.ts'
 import { inheritance } from './inherited.ts'
+import { introductionLog } from './introductions.ts'
 import { jobs } from './jobs.ts'
 import { machineState } from './machines.ts'
 import { nodelistLog } from './nodelist.ts'
@@ -154,6 +155,7 @@ export function createResources(options: ResourcesOptions): Resources {
       manual,
       actions,
       versionLog(context),
+      introductionLog(node, state, log),
       nodelistLog(text => log('nodelist', text)),
       alerting({
         self: node.self,

@@ -12,11 +12,11 @@ import { nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 
 const revisionText = ({ epoch, ring }: Revision): string => `epoch ${epoch} (ring ${ringName(ring)})`
-const fileOf = ({ epoch, ring }: Revision): string => `discarded-cib-${ringName(ring)}-${epoch}.xml`
+export const discardedFile = ({ epoch, ring }: Revision): string => `discarded-cib-${ringName(ring)}-${epoch}.xml`
 
 export function conflictText(node: string, revision: Revision): string {
   return (
-    `CIB conflict: ${node} had changes that the cluster's CIB lacks. Its version is kept as ${fileOf(revision)} in its state ` +
+    `CIB conflict: ${node} had changes that the cluster's CIB lacks, or the CIB of another cluster. Its version is kept as ${discardedFile(revision)} in its state ` +
     'folder. Merge what you need, and apply that with muster cib replace --force'
   )
 }
@@ -24,7 +24,7 @@ export function conflictText(node: string, revision: Revision): string {
 /** Logs each change of the CIB, and writes the version that lost a conflict to the state folder. */
 export function revisionLog(folder: string, { cluster, system, log }: ResourceContext): Listener {
   function keep({ configuration: lost }: Discarded): void {
-    const file = path.join(folder, fileOf(lost.lineage.at(0) as Revision))
+    const file = path.join(folder, discardedFile(lost.lineage.at(0) as Revision))
     const commands = [...lost.standby].map(
       ([id, on]) => `<!-- set by command: node ${id} ${on ? 'standby' : 'online'} -->\n`,
     )

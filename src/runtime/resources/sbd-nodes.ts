@@ -71,6 +71,10 @@ export function sbdNodes(folder: string, { system, log }: ResourceContext, { mem
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
     AttributesAre: signal => note(signal as AttributesAre),
     Regular: announce,
+    StateSetAside: () => {
+      known = setOf([])
+      announce()
+    },
     Departing: signal => {
       leavesResources = !(signal as Departing).vacant
       announce()

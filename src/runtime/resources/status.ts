@@ -25,7 +25,9 @@ import { ringName } from '../ring/ring-name.ts'
 import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { nameIn } from './cluster.ts'
 import { configurationOf } from './configuration.ts'
+import { namingNotes, wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
+import { withNodesOf } from './node-names.ts'
 import { obstacleText } from './nodelist.ts'
 import { abridgedList } from './remote/dispatch.ts'
 import { awaitedSatellites, satelliteNotes } from './remote/nodes.ts'
@@ -97,7 +99,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
   const joining = (phase === 'Waiting' ? [...members, ...satellites] : awaitedSatellites(node, state)).map(nameOf)
   // Between two rings the controller has the new ring, and the quorum of the old one.
   const decided = phase === 'Waiting' ? quorumReport(node, state)?.verdict : undefined
-  const versions = versionNotes(node, state)
+  const versions = [...versionNotes(node, state), ...wantedCibNotes(node, state)]
   const scheduled = withTransientAttributes(replica.cluster, controller.attributes).cib
   const healthAt = (at: number): Pick<NodeStatus, 'health'> => {
     const health = healthOf(scheduled, at)
@@ -109,7 +111,8 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     quorate: decided?.quorate ?? (phase === 'Waiting' ? quorate : cib.quorate),
     settled: isIdle(controller),
     ring: ringName(decided?.ring ?? ring),
-    waitsFor: phase === 'Waiting' ? [...members].filter(id => !reported.has(id)).map(nameOf) : [],
+    waitsFor:
+      phase === 'Waiting' && !replicator?.wantsCib ? [...members].filter(id => !reported.has(id)).map(nameOf) : [],
     epoch: revision?.epoch ?? 0,
     ...(replicator && phase === 'Acting' && { protocol: replicator.protocol }),
     maintenance: options.maintenance,
@@ -145,6 +148,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
             ? []
             : `${name} has rejoined while it is being fenced. The fence device may still reset it`,
         ),
+      ...namingNotes(node, state),
       ...fullDiskNotes(node, state),
       ...unsupportedNotes(replica.cluster),
       ...restartNotes(replica.cluster),
@@ -179,7 +183,7 @@ export function shownAttributes(
   transient: readonly TransientAttribute[],
 ): (node: string) => NodeStatus['attributes'] {
   const document = configurationOf(cluster)?.document
-  const entries = childrenOf(within(document?.configuration, 'nodes'), 'node')
+  const entries = childrenOf(document && within(withNodesOf(document.root, cluster), 'configuration', 'nodes'), 'node')
   return node => {
     const entry = entries.find(one => unameOf(one) === node)
     const values = new Map(document && textsOf(document, entry, 'instance_attributes', emptyContext))

@@ -1,16 +1,18 @@
 import { type Cluster, ClusterShape, type Configuration } from '../../../../gen/cluster/messages.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
 import { type Rec, rec, setOf } from '../../../core/value.ts'
-import { printVerbatim } from '../../../formats/cib/verbatim.ts'
-import type { Element } from '../../../formats/cib/xml.ts'
+import { printVerbatim, updating } from '../../../formats/cib/verbatim.ts'
+import { type Element, within } from '../../../formats/cib/xml.ts'
 import { clusterDelta, expandedSize, sourceDelta } from '../../../specs/externs/cib-delta.ts'
 import { printable } from '../agents/results.ts'
 import type { Executor } from '../agents/run.ts'
 import type { Member } from '../cluster.ts'
+import { treeOf } from '../configuration.ts'
 import { type ResourceContext, seconds } from '../context.ts'
 import { machineState } from '../machines.ts'
 import { agentMetadata } from '../metadata.ts'
-import { listedSatellites, ringMembersOf, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
+import { withNodesOf } from '../node-names.ts'
+import { listedSatellites, namedSatellites, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
 import { lostBanWarnings } from './changes.ts'
 import { epochOf, exported, storable } from './export.ts'
@@ -59,10 +61,12 @@ interface EditorOptions {
   readonly state: () => NodeState
   /** For how many milliseconds a change is attempted. */
   readonly patience: () => number
-  /** The ring nodes that a replacement CIB must have, according to the nodelist and the current membership. */
-  readonly members: () => readonly Member[]
+  /** The ring nodes that a new CIB must have, according to the nodelist and the current membership. */
+  readonly members: (partial: boolean) => readonly Member[]
   /** Multicasts an `Edit` of `spec/cluster/edits.mu`. It is refused as stale if its base is no longer the current revision. */
   readonly revise: (edit: Rec) => Promise<{ readonly done: true } | Refused>
+  /** Takes the place of `revise` on a ring that has no CIB of its own. */
+  readonly supply: (cluster: Cluster) => Promise<{ readonly done: true } | Refused>
 }
 
 /** If preparing a change blocks the event loop for longer than this, the editor pauses for this time before sending it. */
@@ -72,7 +76,7 @@ const maxSummaryLength = 200
 const bytesPerEntry = 100
 
 export function createEditor(
-  { node, state, members, patience, revise }: EditorOptions,
+  { node, state, members, patience, revise, supply }: EditorOptions,
   { cluster, system, executor }: ResourceContext,
 ): Editor {
   const { clock } = system
@@ -86,19 +90,14 @@ export function createEditor(
     const result = change(root)
     if ('error' in result) return result
     if (result === root) return { ...unchanged, result }
-    const hosts = ringMembersOf(before.cluster)
     const isListed = listedSatellites(node, state())
-    // A partial edit does not add the nodes that the CIB lacks: a node marked `unseen` is added only when it joins.
-    const others = members()
-      .filter(({ id }) => !before.cluster.hosts.has(id))
-      .map(one => ({ ...one, unseen: true as const }))
-    const made = replacementOf(
-      printVerbatim(storable(result)),
-      cluster(),
-      whole ? members() : [...hosts, ...others],
-      system.installedTools?.(),
-      { tree: result, previous: root, lenient: !whole, isListed: id => isListed(id) || before.cluster.hosts.has(id) },
-    )
+    const made = replacementOf(printVerbatim(storable(result)), cluster(), members(!whole), system.installedTools?.(), {
+      tree: result,
+      previous: root,
+      lenient: !whole,
+      satellites: namedSatellites(node, state()),
+      isListed: id => isListed(id) || before.cluster.hosts.has(id),
+    })
     if ('error' in made) return made
     const obstacle = whyNotRemoved(cluster(), made.cluster) ?? whyNotAdded(node, state(), made.cluster)
     if (obstacle !== undefined) return { error: obstacle }
@@ -134,7 +133,10 @@ export function createEditor(
     const token = `${epoch}-${Math.floor(clock.wall())}-${++count}`
     // The lineage lists the current revision first, and then its ancestors.
     const base = before.lineage.at(0)
-    const result = await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark, bytes }))
+    const supplies = request.whole && 'cluster' in proposal && machineState(node, state(), 'Replicator')?.wantsCib
+    const result = supplies
+      ? await supply(proposal.cluster)
+      : await revise(rec({ token, base, content, changed, resolves: request.whole ?? false, remark, bytes }))
     if ('error' in result) return result.stale ? undefined : result
     if (outdated) return stale(request, epoch)
     return {
@@ -161,7 +163,8 @@ export function createEditor(
       const made = (request.epoch ?? epoch) === epoch ? propose(configuration(), request) : stale(request, epoch)
       if ('error' in made) return made
       const reloads = 'cluster' in made ? await reloadsBetween(cluster(), made.cluster, made.changed, metadataOf) : []
-      return { xml: printVerbatim(made.result), epoch, warnings: made.warnings, reloads }
+      const root = 'cluster' in made ? withNodesFrom(made.cluster, made.result) : made.result
+      return { xml: printVerbatim(root), epoch, warnings: made.warnings, reloads }
     },
     edit: request => {
       const deadline = clock.now() + patience()
@@ -170,6 +173,15 @@ export function createEditor(
       return result
     },
   }
+}
+
+/** An edited CIB with the nodes that admission has given it. */
+function withNodesFrom(cluster: Cluster, root: Element): Element {
+  const admitted = within(treeOf(cluster.source), 'configuration', 'nodes')
+  return withNodesOf(
+    updating(root, ['configuration', 'nodes'], found => admitted ?? found),
+    cluster,
+  )
 }
 
 function stale(request: EditRequest, epoch: number): Refused {

@@ -5,6 +5,7 @@ import { withStandby } from '../../../policy/edits/standby.ts'
 import { patchedSource } from '../../../specs/externs/cib-delta.ts'
 import { nameIn } from '../cluster.ts'
 import { treeOf } from '../configuration.ts'
+import { withNodesOf } from '../node-names.ts'
 
 /** Attributes of the root element that describe the state of a cluster rather than its configuration. */
 const volatileAttributes: ReadonlySet<string> = new Set([
@@ -56,21 +57,9 @@ function completed(cluster: Cluster, epoch: number): Element {
     ...found,
     children: [...found.children, ...sections.filter(name => !within(found, name)).map(name => element(name))],
   }))
-  const root = updating(whole, ['configuration', 'nodes'], nodes => withHosts(nodes, cluster))
+  const root = withNodesOf(whole, cluster)
   // These are the values of Pacemaker 2.1.5, which refuses to change a CIB with a newer feature set.
   const defaults = { crm_feature_set: '3.16.1', 'validate-with': 'pacemaker-3.9', admin_epoch: '0' }
   const attributes = { ...defaults, ...root.attributes, epoch: String(epoch), num_updates: '0' }
   return { ...root, attributes, children: [...root.children, element('status')] }
-}
-
-/** corosync.conf adds nodes that the XML lacks, and a dynamic nodelist removes some that it has. */
-function withHosts(nodes: Element, cluster: Cluster): Element {
-  const names = new Set(cluster.cib.nodes.items.map(one => one.name))
-  const nameOf = ({ attributes }: Element) => attributes.uname ?? attributes.id ?? ''
-  const isMember = ({ name, attributes }: Element) => name === 'node' && (attributes.type ?? 'member') === 'member'
-  const kept = nodes.children.filter(one => !isMember(one) || names.has(nameOf(one)))
-  const added = cluster.hosts.keys
-    .filter(id => !kept.some(one => nameOf(one) === nameIn(cluster, id)))
-    .map(id => element('node', { id: String(id), uname: nameIn(cluster, id) }))
-  return { ...nodes, children: [...kept, ...added] }
 }

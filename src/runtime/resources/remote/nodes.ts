@@ -1,4 +1,4 @@
-import { type Cluster, ringNodesOf, satellitesOf } from '../../../../gen/cluster/messages.ts'
+import { type Cluster, satellitesOf } from '../../../../gen/cluster/messages.ts'
 import { removedWhileBusy, unlistedWhileNeeded } from '../../../../gen/cluster/remote-removal.ts'
 import type { NodeId } from '../../../core/machine.ts'
 import type { Node, NodeState } from '../../../core/stack.ts'
@@ -7,8 +7,10 @@ import { type Member, nameIn } from '../cluster.ts'
 import { machineState } from '../machines.ts'
 import { abridgedList } from './dispatch.ts'
 
-export function ringMembersOf(cluster: Cluster): readonly Member[] {
-  return ringNodesOf(cluster).items.map(id => ({ id, name: nameIn(cluster, id) }))
+/** The satellites to which this node's configuration gives a name. */
+export function namedSatellites(node: Node, state: NodeState): readonly Member[] {
+  const names = machineState(node, state, 'Replicator')?.description?.file.names ?? []
+  return [...names].flatMap(([id, { name, satellite }]) => (satellite ? { id, name } : []))
 }
 
 /** The satellites that this node is configured with. */

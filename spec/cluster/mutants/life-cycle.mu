@@ -1,0 +1,66 @@
+/// Faults in knowing which machine is which node, and which folder belongs to the cluster.
+
+use cluster/controller: Controller
+use cluster/replication: Replicator
+use cluster/models/life-cycle: OldExports, StoredOldName, StoredOtherIds, Overhauls, RemovedInMaintenance,
+  ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders
+
+/// A restored export keeps its own ids and names.
+mutant TrustsExport of Replicator on OldExports {
+  change `correct(given, keys(witnessed) & keys(configuration().cluster.hosts))` to `given`
+  caught by oneNodeEach
+}
+
+/// Two machines act as one node of the stored CIB.
+mutant TrustsStoredCib of Replicator on StoredOtherIds {
+  change `correct(given, {})` to `given`
+  caught by oneNodeEach
+}
+
+/// An absent node is fenced under the name of a retired machine.
+mutant NamesOnlyMembers of Replicator on StoredOldName {
+  change `[m.file for _, m in namings]` to `[]`
+  caught by fencesThatMachine
+}
+
+/// A lost machine's successor is fenced in its place.
+mutant RenamesLostMachine of Replicator on Overhauls {
+  change `agreedNames(witnessed,` to `agreedNames(witnessed & replicas,`
+  caught by fencesThatMachine
+}
+
+/// A new machine takes the id of one that has not been fenced.
+mutant AdmitsSuccessorEarly of Replicator on Overhauls {
+  change `rejections(namings)` to `rejections({ n: m with { witnessed: {} } for n, m in namings })`
+  caught by once
+}
+
+/// A node leaves the CIB while it runs an unmanaged resource.
+mutant RemovesWithUnmanaged of Controller on RemovedInMaintenance {
+  change `roster.gone - roster.active` to `roster.gone`
+  caught by once
+}
+
+/// The revisions of two clusters are compared.
+mutant ComparesForeignRevisions of Replicator on ForeignJoiner {
+  change `offers - outsiders` to `offers`
+  caught by ownCibOnly
+}
+
+/// Clusters are told apart only by their files.
+mutant IgnoresClusterIdentity of Replicator on TwinJoiner {
+  change `cluster: own.cluster` to `cluster: "any"`
+  caught by ownCibOnly
+}
+
+/// A foreign folder competes on a ring of the earlier protocol.
+mutant OffersForeignRevision of Replicator on ForeignJoinerMixed {
+  change `unused(self)` to `revision()`
+  caught by ownCibOnly
+}
+
+/// A damaged folder counts as a new one.
+mutant FallsBackOnFirstCib of Replicator on DamagedFolders {
+  change `own.damaged` to `false`
+  caught by neverFirstAgain
+}
