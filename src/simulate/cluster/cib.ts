@@ -79,10 +79,12 @@ export interface Version {
   readonly serial: number
   /** `maintenance-mode`, the attribute `maintenance` of a node, or `is-managed=false` of a resource. */
   readonly maintenance: false | { readonly scope: string; readonly name: string }
+  /** The ring nodes have each other's ids (`other-ids`), or `node` has the name of a retired machine. */
+  readonly staleNodes?: { readonly how: string | undefined; readonly node: string }
   readonly edit?: { readonly how: (typeof edits)[number]; readonly resource: string; readonly node: string }
 }
 
-export function editedCib({ root, primitives }: CibFacts, { serial, maintenance, edit }: Version): string {
+export function editedCib({ root, primitives }: CibFacts, { serial, maintenance, edit, staleNodes }: Version): string {
   const id = `simulated-change-${serial}`
   const { scope, name: maintained = '' } = maintenance || {}
   const top = edit && primitives.get(edit.resource)?.top
@@ -111,6 +113,11 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
     if (parent === 'resources') return !deleted.has(child.attributes.id)
     return parent === 'constraints' ? !mentions(child) : child.name !== 'status'
   }
+  function staleIdentity({ name, attributes }: Tag): Tag['attributes'] {
+    if (name !== 'node' || attributes.type || !staleNodes) return {}
+    if (staleNodes.how === 'other-ids') return { id: Number(attributes.id) + 1 }
+    return attributes.uname === staleNodes.node ? { uname: 'retired' } : {}
+  }
   function rewritten(one: Tag): Tag {
     const children = one.children.filter(child => isKept(child, one.name))
     if (one.name === 'configuration' && !children.some(child => child.name === 'crm_config'))
@@ -119,7 +126,7 @@ export function editedCib({ root, primitives }: CibFacts, { serial, maintenance,
       children.unshift(pairs('meta_attributes', maintenanceMark, { 'is-managed': 'false' }))
     const retyped =
       edit?.how === 'change-agent' && one.attributes.id === edit.resource && one.attributes.class === 'ocf'
-    return tag(one.name, { ...one.attributes, ...(retyped && { type: id }) }, [
+    return tag(one.name, { ...one.attributes, ...(retyped && { type: id }), ...staleIdentity(one) }, [
       ...additionsTo(one),
       ...children.map(rewritten),
     ])

@@ -40,6 +40,7 @@ export function watchContact(world: World): Contact {
 
   for (const site of world.sites) lose(site, site.machines)
   world.observers.push({
+    commissioned: machine => lose(machine.site as Site, [machine]),
     exited: process => {
       const { machine, unit } = process
       if (unit === 'node' && machine.site) lose(machine.site, isOwnDoing(world, process) ? [] : [machine])

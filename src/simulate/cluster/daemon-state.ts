@@ -1,6 +1,7 @@
 import type { ControllerState } from '../../../gen/cluster/controller.ts'
 import { type Cluster, withTransientAttributes } from '../../../gen/cluster/messages.ts'
 import { isOnline } from '../../../gen/cluster/peers.ts'
+import type { ReplicatorState } from '../../../gen/cluster/replication.ts'
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { quorumInfo } from '../../runtime/groups/quorum-info.ts'
 import { entryIn } from '../../runtime/resources/cluster.ts'
@@ -18,6 +19,11 @@ function controllerAt(machine: Machine): ControllerState | undefined {
   const host = machine.processes.get('node')?.host
   const at = host?.node.stack.machines.findIndex(one => one.name === 'Controller') ?? -1
   return host?.state()[at] as ControllerState | undefined
+}
+
+export function replicatorAt({ processes }: Machine): ReplicatorState | undefined {
+  const host = processes.get('node')?.host
+  return host && machineState(host.node, host.state(), 'Replicator')
 }
 
 export function clusterAt(machine: Machine): Cluster | undefined {

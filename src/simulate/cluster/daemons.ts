@@ -1,3 +1,4 @@
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
@@ -20,8 +21,9 @@ import { controllerMachines, controllerParentMachines } from '../../specs/stacks
 import { agentsOf } from './agents.ts'
 import { doubt, forgetDefinition } from './conditions.ts'
 import { type Connections, createConnections } from './connections.ts'
+import { withSeededKey } from './foreign-state.ts'
 import { simulatedReplication } from './replication.ts'
-import { ringOptionsOf } from './ring-options.ts'
+import { membersIn, ringOptionsOf } from './ring-options.ts'
 import { parentConfigOf, startSimulatedSatellite, withSatellites } from './satellites.ts'
 import type { Unit } from './schedule.ts'
 import { bothSupplies, memberResource, type Setup } from './setup.ts'
@@ -75,7 +77,7 @@ export function supervisor(world: World, spec: Spec): () => void {
       }
     const now = world.clock.now()
     for (const { machine, unit, start } of units) {
-      if (!machine.on && now >= machine.notBefore.boot && !faultOn(world, machine, 'power-off')) {
+      if (!machine.on && !machine.retired && now >= machine.notBefore.boot && !faultOn(world, machine, 'power-off')) {
         if (machine.switchedOff.size === bothSupplies.length) machine.switchedOff.clear()
         setPower(world, machine, true)
       }
@@ -97,9 +99,12 @@ function runFloating(world: World, spec: Spec): void {
   })
 }
 
-export function keptDown({ faults }: World, { name }: Machine, unit: Unit): boolean {
-  return [...faults].some(
-    one => one.on.includes(name) && (one.kind === 'power-off' || (one.unit === unit && one.kind !== 'sigstop')),
+export function keptDown({ faults }: World, { name, retired }: Machine, unit: Unit): boolean {
+  return (
+    retired === true ||
+    [...faults].some(
+      one => one.on.includes(name) && (one.kind === 'power-off' || (one.unit === unit && one.kind !== 'sigstop')),
+    )
   )
 }
 
@@ -159,9 +164,13 @@ function observeInputs(world: World, process: Process, host: Host): void {
 function ringNode(world: World, spec: Spec, machine: Machine, connections: Connections): Start {
   const site = machine.site as Site
   const { cib, machines } = site
-  const members = machines.map(({ nodeid, name }) => ({ id: nodeid, name }))
-  const { cluster, diagnostics } = clusterOf(cib, 'CIB', members)
-  if (!cluster) throw new ConfigurationError(diagnostics.map(one => one.message).join('; '))
+  const keys = machine.r.fork(1)
+  function compiled(conf: CorosyncConf): Cluster {
+    const { cluster, diagnostics } = clusterOf(cib, 'CIB', membersIn(conf))
+    if (!cluster) throw new ConfigurationError(diagnostics.map(one => one.message).join('; '))
+    return cluster
+  }
+  const first = compiled(site.conf)
   const isParent = world.satellites.length > 0 && machine.site === world.sites[0]
   const stack = isParent
     ? { name: 'CorosyncWhole', machines: controllerParentMachines.map(spec) }
@@ -173,17 +182,21 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
         ...machineConfigs(conf),
         // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
         ControllerWords: { largestPart: 2000 },
-        Controller: { initial: cluster, ...(!world.setup.booth && { window: 3 }) },
+        Controller: {
+          initial: withSeededKey(conf === site.conf ? first : compiled(conf), keys),
+          ...(!world.setup.booth && { window: 3 }),
+        },
         Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),
       }),
     )
-  const first = nodeFor(site.conf)
+  // A wrong configuration is reported before the run begins.
+  if (!machine.retired) nodeFor(site.conf)
   return process => {
     const options = optionsOf(world, process, new Map(machines.map(one => [one.nodeid, one])))
     cleanUpPredecessor(world, machine)
     const agents = agentsOf(world, process, options.system.clock)
     const system = isParent ? withSatellites(world, connections, process, options.system) : options.system
-    const node = site.currentConf === site.conf ? first : nodeFor(site.currentConf)
+    const [node, members] = [nodeFor(site.currentConf), membersIn(site.currentConf)]
     return startLive({ ...options, ...ringOptionsOf(world, site), system, agents, node, members })
   }
 }

@@ -8,6 +8,9 @@ export interface Disk extends Files {
   readonly losePower: () => void
   /** Restores the files under `folder` as they were at this time; before 0 there were none. */
   readonly restore: (folder: string, time: number) => void
+  readonly contents: () => Contents
+  /** Takes the files under `folder` from another disk. */
+  readonly copyFrom: (other: Disk, folder: string) => void
   /** Truncates the files under `folder`. */
   readonly tear: (folder: string) => void
 }
@@ -73,6 +76,11 @@ export function createDisk(r: Random, now: () => number, faults: DiskFaults): Di
       for (const file of cached.keys()) if (file.startsWith(folder)) cached.delete(file)
       for (const [file, text] of synced.findLast(one => one.at <= time)?.contents ?? [])
         if (file.startsWith(folder)) cached.set(file, text)
+      sync()
+    },
+    contents: () => cached,
+    copyFrom: (other, folder) => {
+      for (const [file, text] of other.contents()) if (file.startsWith(folder)) cached.set(file, text)
       sync()
     },
     tear: folder => {

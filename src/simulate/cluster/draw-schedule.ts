@@ -2,6 +2,7 @@ import type { Random } from '../../core/random.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { type CibFacts, edits } from './cib.ts'
 import { drawDay, drawEpisode, type Stage } from './draw-episodes.ts'
+import { drawLifeCycle } from './draw-life-cycle.ts'
 import { drawDrains, drawSiteEpisode, drawSiteFaults } from './draw-site-faults.ts'
 import { drawStorageFaults } from './draw-storage.ts'
 import { type Fault, isDaemonFault, type Kind, kinds, type Trigger } from './schedule.ts'
@@ -49,6 +50,7 @@ export function drawSchedule(r: Random, setup: Setup, facts: readonly CibFacts[]
   const last = Math.max(10_000, ...faults.map(one => one.at))
   for (const [i, site] of setup.sites.entries()) faults.push(...drawRingFaults(r.fork(10 + i), site, last))
   for (const site of setup.sites) faults.push(...drawStorageFaults(r.fork(20), site, duration))
+  faults.push(...drawLifeCycle(r.fork(30), setup, faults, duration))
   return admissible(setup, faults)
 }
 
@@ -124,7 +126,10 @@ function editsReplicated({ booth }: Setup, { kind, subject }: Fault): boolean {
 
 /** The ban of DRBD's handler is lost if the operator replaces the whole CIB, or with the state folders. */
 function losesBan({ sites }: Setup, { kind }: Fault): boolean {
-  return sites.some(site => site.hasDrbd) && (kind === 'replace' || kind === 'maintenance' || kind.startsWith('state-'))
+  return (
+    sites.some(site => site.hasDrbd) &&
+    (['replace', 'old-export', 'maintenance'].includes(kind) || kind.startsWith('state-'))
+  )
 }
 
 /** Draws faults for the satellites that run resources. */

@@ -5,6 +5,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { pairs } from './cib.ts'
 import { confFeatures, drawConf } from './draw-conf.ts'
 import { drawFencing, sbdFencing } from './draw-fencing.ts'
+import { spares } from './draw-life-cycle.ts'
 import {
   drbdResource,
   firstSatellite,
@@ -39,6 +40,12 @@ ${handler ? 'before-acquire-handler = simulated' : ''}
 ${manual ? 'mode = manual' : ''}
 `
 
+const fencingByName = {
+  ...sbdFencing,
+  devices: [tag('primitive', { id: 'by-name', class: 'stonith', type: 'fence_simulated' })],
+  summary: 'name',
+}
+
 /** Draws a random topology with random CIBs. */
 export function drawSetup(r: Random): Setup {
   const geo = r.chance(0.3)
@@ -55,10 +62,16 @@ export function drawSetup(r: Random): Setup {
   const sizes = geo ? [r.pick([1, 2, 3, 3]), r.pick([1, 1, 2])] : [r.pick([1, 2, 2, 2, 3, 3, 3, 3, 3, 4, 5])]
   const satellites = geo || ordinaryDay ? undefined : drawSatellites(r.fork(6), dependents.size > 0)
   const remotes = Array.from({ length: satellites?.remotes ?? 0 }, (_, i) => satelliteName(i))
+  const changing = !geo && !satellites && sizes[0] === 3 && r.fork(30).chance(0.45)
   const sites = sizes.map((size, i) => {
     const names = Array.from({ length: size }, (_, n) => `${'ab'[i]}${n + 1}`)
     const token = geo ? 1500 : r.pick(ordinaryDay ? [3000, 8000, 15_000] : [1000, 3000, 3000])
-    const confs = drawConf(r, { names, site: i + 1, token, knetShare: satellites ? 0 : ordinaryDay ? 0.5 : 0.15 })
+    const confs = drawConf(r, {
+      names,
+      site: i + 1,
+      token,
+      knetShare: satellites || changing ? 0 : ordinaryDay ? 0.5 : 0.15,
+    })
     const ticketing = {
       geo,
       ordinaryDay,
@@ -66,9 +79,11 @@ export function drawSetup(r: Random): Setup {
       lossPolicy,
       floating,
       unowned,
+      changing,
       ...(replicated && { shared: r.fork(7) }),
     }
-    return { ...drawSite(r, names, confs.conf, ticketing, remotes), ...confs }
+    const site = drawSite(r, names, confs.conf, ticketing, remotes)
+    return { ...site, ...(changing ? { conf: { ...confs.conf, dynamic: true as const } } : confs) }
   })
   const brief = !floating && !manual && has(0.5)
   // A floating member needs a lease that outlasts its move. In a long lease, the drift of clocks adds up.
@@ -85,6 +100,7 @@ export function drawSetup(r: Random): Setup {
     'brief acquire-after': brief,
     replicated,
     satellites,
+    'changing nodes': changing,
   }).flatMap(([name, on]) => (on ? [name] : []))
   const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
   return {
@@ -92,6 +108,7 @@ export function drawSetup(r: Random): Setup {
     summary,
     ordinaryDay,
     ...(satellites && { satellites }),
+    ...(changing && { spares }),
     ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated } }),
   }
 }
@@ -125,6 +142,8 @@ interface TicketSetup {
   readonly lossPolicy: string
   readonly floating: boolean
   readonly unowned: boolean
+  /** Machines come and go, so the fence device finds them by name. */
+  readonly changing: boolean
   /** With replication, both sites draw the resources of the ticket from this, so that they begin with equal copies. */
   readonly shared?: Random
 }
@@ -140,9 +159,9 @@ function drawSite(
   const idOf = (i: number) =>
     i < ring.length ? { id: i + 1 } : { id: firstSatellite + i - ring.length, type: 'remote' }
   const storage = r.fork(8)
-  const mayHaveStorage = !ticketing.geo && remotes.length === 0 && ring.length > 1
+  const mayHaveStorage = !ticketing.geo && !ticketing.changing && remotes.length === 0 && ring.length > 1
   const [hasSbd, switched] = [mayHaveStorage && storage.chance(0.12), drawFencing(r, names, ring)]
-  const fencing = hasSbd ? sbdFencing : switched
+  const fencing = hasSbd ? sbdFencing : ticketing.changing ? fencingByName : switched
   const transientScores = r.chance(0.6) && remotes.length === 0
   const drawn = drawResources(r, names.length, ticketing, transientScores)
   const isDependent = (one: Tag): boolean => String(one.attributes.id).startsWith('shop')

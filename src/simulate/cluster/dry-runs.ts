@@ -56,7 +56,7 @@ const quietTime = 1000
 
 export function watchDryRuns(world: World, contact: Contact, predict: Predict | undefined): DryRuns {
   const site = world.sites[0] as Site
-  const all = [...site.machines, ...site.remotes]
+  const all = (): Machine[] => [...site.machines, ...site.remotes]
   const tell = (signal: object): void => report(world, site.machines[0] as Machine, signal)
   /** `events` counts the requests and other events that invalidate a dry run. */
   let [events, unanswered, compared] = [0, 0, 0]
@@ -74,7 +74,8 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
       unanswered === 0 &&
       contact.isRestored(site) &&
       [...world.faults].every(isHarmless) &&
-      all.every(isCalm) &&
+      all().every(isCalm) &&
+      !site.machines.some(one => one.retired) &&
       ![...forgetful].some(runsOrphan) &&
       site.remotes.every(one => isOnlineAt(site.machines[0] as Machine, one)) &&
       site.machines.every(one => isSettled(one) && attributesWritten(one))
@@ -92,7 +93,7 @@ export function watchDryRuns(world: World, contact: Contact, predict: Predict | 
     if (!prediction || events !== before || prediction.warnings?.some(isUncertain)) return
     const lines = prediction.changes.map(one => `${one.what} ${one.resource} on ${one.nodes.join(' ')}`)
     world.log('operator', `the dry run predicts: ${lines.join('; ') || 'nothing'}`)
-    tell({ kind: 'Predicted', actions: setOf(actionsOf(prediction, all)) })
+    tell({ kind: 'Predicted', actions: setOf(actionsOf(prediction, all())) })
     comparing = true
   }
 

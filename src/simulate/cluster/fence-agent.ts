@@ -17,7 +17,7 @@ export function fenceAgent(world: World, machine: Machine, { file, input = '' }:
   const device = site.switches.get(parameters.get('ip') ?? '')
   const [plug = ''] = device?.plugs.size === 1 ? device.plugs.keys() : [parameters.get('port')]
   const name = device ? device.plugs.get(plug) : parameters.get('nodename')
-  const all = [...site.machines, ...site.remotes]
+  const all = [...world.machines.filter(one => one.site === site), ...site.remotes]
   const target = all.find(one => one.name === name)
 
   function* steps(): Steps {

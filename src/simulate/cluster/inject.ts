@@ -2,6 +2,7 @@ import type { Execute } from '../../../gen/cluster/messages.ts'
 import type { Named } from '../../core/machine.ts'
 import { rec } from '../../core/value.ts'
 import { doubt } from './conditions.ts'
+import { plantForeignState } from './foreign-state.ts'
 import type { Operator } from './operator.ts'
 import { type Fault, faultText, triggers } from './schedule.ts'
 import { whenRunning } from './system.ts'
@@ -103,6 +104,8 @@ function begin(world: World, operator: Operator, fault: Fault, machine: Machine)
       if (kind === 'state-lost') machine.sockets.delete(unit)
       for (const one of world.observers) one.stateLost?.(machine, unit)
       return undefined
+    case 'state-foreign':
+      return void plantForeignState(world, machine, fault.action === 'twin')
     case 'reload':
       return process && void whenRunning(process, () => void process.daemon?.reload())
     case 'move-satellites': {

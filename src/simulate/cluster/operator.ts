@@ -12,6 +12,8 @@ import { isRunning, type Machine, memberOf, type Site, violate, type World } fro
 export interface Operator {
   /** Sends a command. For standby and maintenance, it returns a function that undoes the command. */
   readonly command: (fault: Fault, machine: Machine) => (() => void) | undefined
+  /** Loads the last CIB again, on a ring that has none of its own. */
+  readonly supplyCib: (machine: Machine) => void
   readonly endMaintenance: (site: Site) => void
   /** Whether a replacement was sent after this version was acknowledged, and was acknowledged too. */
   readonly overwrote: (site: Site, serial: number) => boolean
@@ -134,6 +136,8 @@ export function createOperator(world: World, dryRuns: DryRuns): Operator {
     switch (kind) {
       case 'replace':
         return void replace(machine, { edit: { how: action, resource: subject, node } } as Partial<Version>)
+      case 'old-export':
+        return void replace(machine, { staleNodes: { how: action, node } })
       case 'cleanup':
         return void submit(machine, 'node', kind, { do: 'resources-cleanup', ...cleanupOf(fault, node) })
       case 'attribute':
@@ -173,6 +177,7 @@ export function createOperator(world: World, dryRuns: DryRuns): Operator {
 
   return {
     command,
+    supplyCib: machine => void replace(machine, {}),
     endMaintenance: site => void replace(site.machines[0] as Machine, { maintenance: false }),
     overwrote: (site, serial) => {
       const done = replacements.filter(one => one.site === site && one.acknowledged !== undefined)

@@ -65,7 +65,9 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     if (!machine.site && machine.nodeid !== 0) return
     const kind = machine.on ? 'PoweredOn' : 'PoweredOff'
     sendSignal(allSites, { kind, machine: machine.index }, machine.index)
-    sendToSite(machine, { kind, machine: machine.nodeid })
+    // A spare machine shares its id with another.
+    if (!world.setup.spares || machine.site?.machines.includes(machine))
+      sendToSite(machine, { kind, machine: machine.nodeid })
   }
   function changeRole(machine: Machine, resource: string, promoted: boolean, active: boolean): void {
     const site = machine.site as Site
@@ -92,6 +94,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
   for (const machine of [...world.machines, ...world.satellites]) power(machine)
   world.observers.push({
     power,
+    commissioned: power,
     role: changeRole,
     report: sendToSite,
     exited: ({ machine, unit }) => unit === 'node' && sendToSite(machine, { kind: 'crash' }),

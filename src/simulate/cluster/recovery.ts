@@ -2,7 +2,15 @@ import { type Role, recovered } from '../../../gen/cluster/properties.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { definitionOf, serialOf } from './cib.ts'
-import { attributesWritten, clusterAt, inMaintenance, isQuorate, isSettled, ticketAt } from './daemon-state.ts'
+import {
+  attributesWritten,
+  clusterAt,
+  inMaintenance,
+  isQuorate,
+  isSettled,
+  replicatorAt,
+  ticketAt,
+} from './daemon-state.ts'
 import { keptDown } from './daemons.ts'
 import type { Operator } from './operator.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
@@ -24,6 +32,8 @@ interface Witnesses {
 export function hasRecovered(world: World, { oracle, operator, canFence }: Witnesses, overdue: boolean): boolean {
   const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site)))
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
+  const wanting = world.machines.find(one => replicatorAt(one)?.wantsCib && isQuorate(one))
+  if (wanting && !operator.waiting()) operator.supplyCib(wanting)
   const busy = [...world.machines, ...world.sites.flatMap(site => site.remotes)].filter(
     one => !isIdle(world, one, sites.includes(one.site as Site)),
   )

@@ -1,3 +1,4 @@
+import { isIP } from 'node:net'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { machineConfigs, packetSizes, settingsOf } from '../../runtime/control/configure.ts'
 import type { Configuration, LoadedConf } from '../../runtime/control/reload.ts'
@@ -27,9 +28,18 @@ export function ringOptionsOf(world: World, site: Site): RingOptions {
   }
 }
 
+export function membersIn({ nodes, dynamic }: CorosyncConf): Nodes['members'] {
+  return nodes.map(({ id, name, address }) => ({
+    id,
+    name: name ?? address,
+    ...(isIP(name ?? address) !== 0 && { unnamed: true }),
+    ...(dynamic && { unseen: true }),
+  }))
+}
+
 function loaded(world: World, conf: CorosyncConf): LoadedConf<Nodes> {
   const { peers: _, ...totem } = machineConfigs(conf).Evs
-  const members = conf.nodes.map(({ id, name, address }) => ({ id, name: name ?? address }))
+  const members = membersIn(conf)
   const addresses = new Map(conf.nodes.map(one => [one.id, one.address]))
   const nodes = { listing: listingOf(conf), addresses, names: new Map(), members }
   // The simulated connections of satellites are part of the udpu transport.

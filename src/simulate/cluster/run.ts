@@ -7,6 +7,7 @@ import { type Spec, supervisor } from './daemons.ts'
 import { runDrbd } from './drbd.ts'
 import { type Predict, watchDryRuns } from './dry-runs.ts'
 import { inject, whenDue } from './inject.ts'
+import { runLifeCycle } from './life-cycle.ts'
 import { createOperator } from './operator.ts'
 import { createOracle } from './oracle.ts'
 import { runQuorumDevice } from './quorum-device.ts'
@@ -64,6 +65,7 @@ export async function runSchedule(
   const checkNotifications = watchNotifications(world)
   const contact = watchContact(world)
   const dryRuns = watchDryRuns(world, contact, predict)
+  const lifeCycle = runLifeCycle(world, contact)
   const operator = createOperator(world, dryRuns)
   for (const watch of [watchQuorum, watchExecutors, watchBeliefs]) watch(world)
   const convergence = watchConvergence(world, oracle, operator)
@@ -81,7 +83,7 @@ export async function runSchedule(
   }
   async function runFor(ms: number): Promise<void> {
     for (const end = clock.now() + ms; clock.now() < end && !world.violation; ) {
-      for (const poll of [supervise, ...devices]) clock.at(clock.now(), poll)
+      for (const poll of [lifeCycle.advance, supervise, ...devices]) clock.at(clock.now(), poll)
       steps += await advance(world, clock.now() + tick)
       sample()
       convergence.sample()
@@ -95,7 +97,9 @@ export async function runSchedule(
     )
     left += Math.max(0, ...agentTimeouts)
     const isOver = (): boolean =>
-      hasRecovered(world, { oracle, operator, canFence }, left <= 0) && convergence.hasConverged(left <= 0)
+      hasRecovered(world, { oracle, operator, canFence }, left <= 0) &&
+      convergence.hasConverged(left <= 0) &&
+      (left <= 0 || world.faults.size > 0 || !lifeCycle.isBusy())
     for (; !world.violation && !isOver(); left -= 4 * tick) await runFor(4 * tick)
     if (world.faults.size === 0) checkNotifications()
     checkRestartHolds(world, operator.restartedAt)
@@ -109,6 +113,7 @@ export async function runSchedule(
   let [pendingFaults, lastEnd] = [faults.length, 0]
   whenDue(world, faults, fault => {
     const end = inject(world, operator, fault)
+    lifeCycle.request(fault)
     sample()
     pendingFaults--
     lastEnd = Math.max(lastEnd, clock.now() + (fault.ms ?? 0))

@@ -29,7 +29,17 @@ export const markKinds = ['attribute', 'conditional-edit'] as const
 export const ringKinds = ['link-down', 'reload', 'device-unreachable'] as const
 /** These kinds are drawn separately, for setups with sbd or DRBD. */
 export const storageKinds = ['sbd-fails', 'sbd-stopped', 'replication-cut'] as const
+/** These kinds are drawn separately, for random setups of one site. */
+export const lifeCycleKinds = [
+  'old-export',
+  'state-foreign',
+  'add-node',
+  'remove-node',
+  'rename-node',
+  'replace-node',
+] as const
 export type Kind = (
+  | typeof lifeCycleKinds
   | typeof storageKinds
   | typeof kinds
   | typeof markKinds
@@ -83,7 +93,7 @@ export const isAgentFault = ({ kind }: Fault): boolean => among(agentKinds, kind
 export const isFencingFault = ({ kind }: Fault): boolean => among(fencingKinds, kind)
 /** Whether the cluster must do what a dry run said, although this is in effect. */
 export const isHarmless = ({ kind }: Fault): boolean =>
-  among([...commands, 'agent-slow', 'fencing-slow', 'link-down', 'reload'], kind)
+  among([...commands, 'old-export', 'agent-slow', 'fencing-slow', 'link-down', 'reload'], kind)
 
 const aims = { emitter: 'that node', peer: 'another node', holder: 'its node' }
 

@@ -24,8 +24,15 @@ export interface Setup {
   readonly satellites?: SatellitesSetup
   /** The schedule is an ordinary day: many commands, and few faults or none. */
   readonly ordinaryDay?: boolean
+  /** Machines that are not in the first nodelist. The schedule adds them, or puts them in the place of others. */
+  readonly spares?: readonly Spare[]
   /** One line for reports. */
   readonly summary: string
+}
+
+export interface Spare {
+  readonly name: string
+  readonly nodeid: number
 }
 
 export interface SatellitesSetup {

@@ -7,6 +7,7 @@ import { type Run, runSchedule } from './run.ts'
 import {
   type Fault,
   kinds,
+  lifeCycleKinds,
   markKinds,
   registryKinds,
   replicationKinds,
@@ -99,6 +100,7 @@ test('seeds draw every size of cluster and every kind of fault', () => {
       ...replicationKinds,
       ...satelliteKinds,
       ...storageKinds,
+      ...lifeCycleKinds,
     ]),
   )
   expect(new Set(trials.map(one => one.setup.sites[0]?.conf.nodes.length))).toEqual(new Set([1, 2, 3, 4, 5]))

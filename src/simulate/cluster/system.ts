@@ -140,7 +140,7 @@ function socketOf(
   const isDown = (at: Machine): boolean => unit === 'node' && faultOn(world, at, 'link-down')?.amount === link
   return {
     send: (bytes, address, left) => {
-      const listed = routes.get(address) as Machine
+      const listed = (machine.site?.rewired.get(address) ?? routes.get(address)) as Machine
       const to = unit === 'booth' ? memberOf(listed) : listed
       const loss = (faultOn(world, machine, 'packet-loss') ?? faultOn(world, to, 'packet-loss'))?.amount
       const lost = (loss && machine.r.chance(loss / 100)) || isDown(machine) || isDown(to)

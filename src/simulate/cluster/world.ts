@@ -38,6 +38,8 @@ export interface Site extends SiteSetup, CibFacts {
   /** The corosync.conf on the nodes' disks. */
   currentConf: CorosyncConf
   readonly machines: Machine[]
+  /** The addresses that spare machines have got. */
+  readonly rewired: Map<string, Machine>
   /** The satellites that run this site's resources. */
   readonly remotes: Machine[]
 }
@@ -77,6 +79,8 @@ export interface Machine {
   readonly sockets: Set<Unit>
   /** Present at a site with sbd, once the machine has booted. */
   sbd?: Sbd
+  /** It is a spare, or has left the cluster for good. It neither boots nor starts a daemon. */
+  retired?: boolean
   on: boolean
   bootedAt: number
   /** When an agent other than a recurring monitor last ended. */
@@ -157,6 +161,8 @@ interface Observer {
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
   /** Receives the ground truth, as signals of `spec/cluster/properties.mu` and `spec/cluster/disruptions.mu`. */
   readonly report?: (machine: Machine, signal: object) => void
+  /** A spare machine has become a node of its site. */
+  readonly commissioned?: (machine: Machine) => void
   readonly started?: (process: Process) => void
   readonly exited?: (process: Process) => void
   /** Returns the handler for this kind of signal from a daemon, if the observer has one. */
@@ -188,7 +194,14 @@ export function createWorld(
     machines[to]?.processes.get(datagram.unit)?.receivers.get(datagram.link)?.(datagram)
   })
   const sites = setup.sites.map(
-    (site, i): Site => ({ ...site, ...(facts[i] as CibFacts), currentConf: site.conf, machines: [], remotes: [] }),
+    (site, i): Site => ({
+      ...site,
+      ...(facts[i] as CibFacts),
+      currentConf: site.conf,
+      machines: [],
+      remotes: [],
+      rewired: new Map(),
+    }),
   )
   const world: World = {
     setup,
@@ -239,6 +252,11 @@ export function createWorld(
   for (const site of sites)
     for (const [i, name] of namesIn(site).entries())
       add(name, site, site.conf.nodes[i]?.id ?? 0, fixedMembers && i === 0 ? ['node', 'booth'] : ['node'])
+  for (const { name, nodeid } of setup.spares ?? []) {
+    add(name, sites[0], nodeid, ['node'])
+    const spare = sites[0]?.machines.pop() as Machine
+    spare.retired = true
+  }
   if (setup.booth) add(arbitrator, undefined, 0, ['booth'])
   for (let i = 0; i < count; i++)
     add(satelliteName(i), i < remotes ? sites[0] : undefined, firstSatellite + i, ['node'], satellites)

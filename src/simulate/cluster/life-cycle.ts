@@ -1,0 +1,148 @@
+import { isIP } from 'node:net'
+import type { Planned } from '../../../gen/cluster/messages.ts'
+import type { NodeConf } from '../../formats/corosync-conf.ts'
+import { nameIn } from '../../runtime/resources/cluster.ts'
+import type { Contact } from './contact.ts'
+import { clusterAt, replicatorAt } from './daemon-state.ts'
+import { foreignResource } from './foreign-state.ts'
+import type { Fault } from './schedule.ts'
+import { whenRunning } from './system.ts'
+import {
+  endProcess,
+  folders,
+  type Machine,
+  type Process,
+  report,
+  type Site,
+  setPower,
+  violate,
+  type World,
+} from './world.ts'
+
+/** The operator's procedures that add, remove, rename and replace a node. Each begins in a whole cluster, and any fault may follow. */
+export interface LifeCycle {
+  /** Queues the procedure, if the fault is one. */
+  readonly request: (fault: Fault) => void
+  /** To be called at each tick. */
+  readonly advance: () => void
+  readonly isBusy: () => boolean
+}
+
+const retryMs = 20_000
+
+/** Yields until the next tick. */
+type Procedure = Generator<void, void>
+
+export function runLifeCycle(world: World, contact: Contact): LifeCycle {
+  const site = world.sites[0] as Site
+  const queue: Procedure[] = []
+  const unused = new Set(world.machines.filter(one => one.retired))
+  /** A machine that has lost its id while it may still run resources. */
+  let abandoned: Machine | undefined
+  const entryOf = ({ nodeid, name }: Machine): NodeConf => ({ id: nodeid, name, address: `10.0.1.${nodeid}`, votes: 1 })
+
+  function* until(condition: () => boolean): Procedure {
+    while (!condition()) yield
+  }
+
+  function writeFiles(machines: readonly Machine[]): void {
+    const { totem } = site.currentConf
+    const configVersion = (totem.configVersion ?? 0) + 1
+    site.currentConf = { ...site.currentConf, totem: { ...totem, configVersion }, nodes: machines.map(entryOf) }
+    reload()
+  }
+
+  function reload(): void {
+    for (const { processes } of site.machines) {
+      const process = processes.get('node')
+      if (process) whenRunning(process, () => void process.daemon?.reload())
+    }
+  }
+
+  function install(machine: Machine): void {
+    unused.delete(machine)
+    machine.retired = false
+    site.rewired.set(entryOf(machine).address, machine)
+  }
+
+  /** From now on the checks take the machine for the node with its id. */
+  function commission(machines: readonly Machine[]): void {
+    const before = site.machines.splice(0, site.machines.length, ...machines)
+    for (const machine of machines.filter(one => !before.includes(one)))
+      for (const one of world.observers) one.commissioned?.(machine)
+  }
+
+  /** Waits until no daemon expects resources on the machine, and then unplugs it. */
+  function* awaitRelease(old: Machine): Procedure {
+    const isRemembered = (by: Machine): boolean => replicatorAt(by)?.witnessed.get(old.nodeid)?.name === old.name
+    yield* until(() => !old.processes.has('node') && !site.machines.some(isRemembered))
+    setPower(world, old, false)
+  }
+
+  function* shutDown(old: Machine): Procedure {
+    old.retired = true
+    const process = old.processes.get('node') as Process
+    if (!process.terminating) whenRunning(process, () => process.daemon?.stop())
+    process.terminating = true
+    yield* awaitRelease(old)
+  }
+
+  function* succeed(old: Machine, next: Machine, { kind, action }: Fault): Procedure {
+    const machines = site.machines.map(one => (one === old ? next : one))
+    if (action === 'hastily') {
+      old.retired = true
+      endProcess(world, old.processes.get('node'))
+      abandoned = old
+    } else yield* shutDown(old)
+    if (kind === 'rename-node') next.disk.copyFrom(old.disk, folders.node)
+    else for (const one of world.observers) one.stateLost?.(old, 'node')
+    writeFiles(machines)
+    install(next)
+    if (abandoned) yield* awaitRelease(old)
+    abandoned = undefined
+    commission(machines)
+    reload()
+  }
+
+  function* carryOut(fault: Fault): Procedure {
+    yield* until(() => contact.isRestored(site) && site.machines.every(one => replicatorAt(one)?.established))
+    const old = site.machines.find(one => fault.on.includes(one.name))
+    const next = [...unused].find(one => one.name === fault.subject)
+    const others = site.machines.filter(one => one !== old)
+    report(world, site.machines[0] as Machine, { kind: 'Interfered' })
+    world.log('operator', `begins ${fault.kind}`)
+    if (fault.kind === 'add-node' && next && site.machines.every(one => one.nodeid !== next.nodeid)) {
+      install(next)
+      commission([...site.machines, next])
+      writeFiles(site.machines)
+    } else if (fault.kind === 'remove-node' && old && others.length >= 3) {
+      yield* shutDown(old)
+      commission(others)
+      writeFiles(others)
+    } else if (fault.kind !== 'add-node' && old && next?.nodeid === old.nodeid) yield* succeed(old, next, fault)
+  }
+
+  function checkPlan({ machine }: Process, { cluster }: Planned): void {
+    const { nodeid, name } = machine
+    if (isIP(name) === 0 && cluster.hosts.has(nodeid) && nameIn(cluster, nodeid) !== name)
+      violate(world, 'oneNodeEach', `${name} acts as ${nameIn(cluster, nodeid)}`)
+    if (cluster.cib.quorate && cluster.cib.resources.items.some(one => one.name === foreignResource))
+      violate(world, 'ownCibOnly', `${name} acts on the CIB of another cluster`)
+  }
+
+  world.observers.push({
+    handlerFor: (process, kind) =>
+      kind === 'Planned' && clusterAt(process.machine) ? signal => checkPlan(process, signal as Planned) : undefined,
+    // `spec/cluster/identity.mu` assumes that a delisted machine is off before the members that knew it restart.
+    exited: ({ machine }) => {
+      // A node that was turned away stays down until the operator tries again.
+      if (machine.nodeid === abandoned?.nodeid) machine.notBefore.node = world.clock.now() + retryMs
+      if (abandoned && machine.nodeid !== abandoned.nodeid) setPower(world, abandoned, false)
+    },
+  })
+  return {
+    request: fault => void (fault.kind.endsWith('-node') && queue.push(carryOut(fault))),
+    advance: () => void (queue[0]?.next().done && queue.shift()),
+    isBusy: () => queue.length > 0,
+  }
+}
