@@ -85,12 +85,12 @@ export const setups: readonly Scenario[] = [
   },
 ]
 
-function nodeOf({ id, name }: Host): string {
+export function nodeOf({ id, name }: Host): string {
   return `${name}=${addressOf(id)}`
 }
 
 /** Each host gets the package, and an /etc/corosync of its own. */
-async function emptyHosts(c: Cluster): Promise<void> {
+export async function emptyHosts(c: Cluster): Promise<void> {
   for (const host of c.hosts) mkdirSync(host.disk('corosync'))
   await c.install({ resources: [] })
   for (const host of c.hosts) await host.shell('rm /etc/muster/cib.xml; mkdir /var/lib/corosync')
@@ -98,7 +98,7 @@ async function emptyHosts(c: Cluster): Promise<void> {
 }
 
 /** Runs `muster setup`, and then the commands that it prints, up to one that starts with `until`. */
-async function setUp(c: Cluster, host: Host, args: string, until?: string): Promise<void> {
+export async function setUp(c: Cluster, host: Host, args: string, until?: string): Promise<void> {
   const { ok, output } = await host.run('sh', '-c', `muster setup ${args}`)
   c.lab.log(`${host.name}# muster setup ${args}\n${output}`)
   c.expect(`muster setup succeeds: ${output}`, ok)

@@ -4,6 +4,7 @@ import type { SuiteResult } from '../suite.ts'
 import { datesAfterRestart } from './dates.ts'
 import { defaults } from './defaults.ts'
 import { exporter } from './exporter.ts'
+import { lifeCycles } from './life-cycle.ts'
 import { rollingUpgrade } from './rolling-upgrade.ts'
 import { setups } from './setup.ts'
 import { chromium, statusPage } from './status-page.ts'
@@ -22,6 +23,7 @@ export function installed(): Promise<SuiteResult> {
       ...upgrades,
       datesAfterRestart,
       ...watchdogs,
+      ...lifeCycles,
       ...setups,
       statusPage,
       ...defaults,
