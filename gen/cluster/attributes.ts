@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '067bcf611a5e7dcdaaa9880564684c4d228f439929165b3f56660267ba195718',
+  hash: 'cf88ddc0fab8b34beddc01e8e7f073dced524a98d955d98db3c625876a0d48f7',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -269,6 +269,7 @@ import {
   withoutStep,
 } from '../cluster/progress.ts'
 import { isRecheckDue, nextExpiryIn } from '../cluster/recheck.ts'
+import { asSurvivor, fencedSurvivors, isSurvivor, stoppingSurvivorsFirst } from '../cluster/rejoining.ts'
 import { comparisonsDue } from '../cluster/reload.ts'
 import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
 import type { Directive } from '../cluster/remote-messages.ts'
@@ -334,11 +335,12 @@ import {
   protocolVersion,
   reloadFollowsProtocol,
   timelyExpiryProtocol,
+  unfencingProtocol,
 } from '../cluster/versions.ts'
 import type { Cib, History, Outcome } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import type { Work_ } from '../policy/state.ts'
-import { optionsOf } from '../policy/unpack/options.ts'
+import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
 import {
   type Regular,
@@ -485,7 +487,18 @@ const Barrier$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 const ForgiveFailures$ = maker<Directive>('kind', 'name')
 const ForgetHistory$ = maker<Directive>('kind', 'name')
-const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
+const Request$ = maker<Request>(
+  'name',
+  'action',
+  'timeout',
+  'delay',
+  'barred',
+  'succeeded',
+  'undelayed',
+  'restoring',
+  'othersTried',
+  'needsConsent',
+)
 
 export type ControllerPhase = 'Waiting' | 'Acting'
 
@@ -535,6 +548,8 @@ export interface ControllerState {
   readonly own: Own
   /** The probes from `Inherited` whose resources have had no operation yet. */
   readonly inherited: SortedMap<Job, boolean>
+  /** The machine has not been reset since some of them were active. */
+  readonly survived: boolean
   /**
    * The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see `withoutConsumedFields`).
    */
@@ -643,6 +658,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     since: 0,
     own: emptyHistory,
     inherited: emptyMap<Job, boolean>(),
+    survived: false,
     reports: emptyMap<NodeId, Report>(),
     fenced: emptySet<NodeId>(),
     released: false,
@@ -694,6 +710,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     since: state.since,
     own: state.own,
     inherited: state.inherited,
+    survived: state.survived,
     reports: state.reports,
     fenced: state.fenced,
     released: state.released,
@@ -909,51 +926,52 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:193 */
+/** spec/cluster/controller.mu:195 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:194 */
-function onInherited(x: ControllerWork, { probes }: Inherited): void {
+/** spec/cluster/controller.mu:196 */
+function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(225, probes)
+  state.inherited = x.wrote(240, probes)
+  state.survived = x.wrote(241, sameBoot)
 }
 
-/** spec/cluster/controller.mu:195 */
+/** spec/cluster/controller.mu:200 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(226, alter(state.replica, { cluster }))
+  state.replica = x.wrote(242, alter(state.replica, { cluster }))
 }
 
 /**
  * In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
- * (spec/cluster/controller/status-exchange.mu:21)
+ * (spec/cluster/controller/status-exchange.mu:24)
  */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(227, emptySet<NodeId>())
+  state.members = x.wrote(243, emptySet<NodeId>())
 }
 
-/** spec/cluster/controller/status-exchange.mu:26 */
+/** spec/cluster/controller/status-exchange.mu:29 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(228, installed)
-  state.members = x.wrote(229, all)
+  state.ring = x.wrote(244, installed)
+  state.members = x.wrote(245, all)
 }
 
 /**
  * Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
  * has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
- * (spec/cluster/controller/status-exchange.mu:42)
+ * (spec/cluster/controller/status-exchange.mu:45)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    230,
+    246,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -961,60 +979,60 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(231, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(247, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:48 */
+/** spec/cluster/controller/status-exchange.mu:51 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(232, !established)) {
-    state.seen = x.wrote(233, emptyMap<NodeId, number>())
+  if (x.asked(248, !established)) {
+    state.seen = x.wrote(249, emptyMap<NodeId, number>())
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:52 */
+/** spec/cluster/controller/status-exchange.mu:55 */
 function onAllKnowSatellites(x: ControllerWork): void {
   sendStatusReport(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:103 */
+/** spec/cluster/controller/status-exchange.mu:128 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(234, now !== state.quorate)) return x.refuse(234) // the value is unchanged
-  state.quorate = x.wrote(235, now)
-  if (x.asked(236, has(keysOf(state.reports), self))) {
+  if (!x.asked(250, now !== state.quorate)) return x.refuse(250) // the value is unchanged
+  state.quorate = x.wrote(251, now)
+  if (x.asked(252, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:163 */
+/** spec/cluster/controller/status-exchange.mu:189 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    237,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:164:18'),
-  )) return x.refuse(237)
+    253,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:190:18'),
+  )) return x.refuse(253)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:200)
+ * (spec/cluster/controller.mu:205)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(238, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(239, put(state.reports, from2, report))
-        if (x.asked(240, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(254, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(255, put(state.reports, from2, report))
+        if (x.asked(256, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(241, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(257, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1022,38 +1040,38 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(242, same(theirs2, state.ring))) {
-        state.carried = x.wrote(243, put(state.carried, from2, carryover))
+      if (x.asked(258, same(theirs2, state.ring))) {
+        state.carried = x.wrote(259, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs3, resources } = msg
-      if (x.asked(244, same(theirs3, state.ring))) {
-        state.doubts = x.wrote(245, union(state.doubts, resources))
+      if (x.asked(260, same(theirs3, state.ring))) {
+        state.doubts = x.wrote(261, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(246, has(keysOf(state.reports), from2))) {
+      if (x.asked(262, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          247,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '209:53'), { quorate: now })),
+          263,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '214:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(248, has(keysOf(state.reports), from2))) {
+      if (x.asked(264, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          249,
+          265,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '210:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '211:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '215:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '216:9').own, job, ending),
             }),
           ),
         )
@@ -1062,18 +1080,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(250, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(266, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          251,
+          267,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '216:9'), {
+            alter(valueAt(state.reports, from2, '221:9'), {
               absences: put(
-                valueAt(state.reports, from2, '216:9').absences,
+                valueAt(state.reports, from2, '221:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '216:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '221:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1081,23 +1099,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(252, from2 === self)) {
-          state.fenced = x.wrote(253, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(268, from2 === self)) {
+          state.fenced = x.wrote(269, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs4, node: node2 } = msg
-      if (x.asked(254, same(theirs4, state.ring))) {
+      if (x.asked(270, same(theirs4, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs5, fencer } = msg
-      if (x.asked(255, same(theirs5, state.ring))) {
-        if (x.asked(256, fencer === self)) {
+      if (x.asked(271, same(theirs5, state.ring))) {
+        if (x.asked(272, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1105,7 +1123,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(257, has(keysOf(state.reports), from2))) {
+      if (x.asked(273, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1124,7 +1142,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:230)
+ * (spec/cluster/controller.mu:235)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1136,21 +1154,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(258, done2)) {
+      if (x.asked(274, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(259, done3)) {
+      if (x.asked(275, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(260, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(261, true)
+      if (x.asked(276, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(277, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1162,10 +1180,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(262, has(keysOf(state.reports), from2))) {
+      if (x.asked(278, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          263,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '241:9'), { quorate: now })),
+          279,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '246:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1173,15 +1191,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(264, same(theirs, state.ring))) {
+      if (x.asked(280, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(265, same(theirs2, state.ring))) {
-        if (x.asked(266, fencer === self)) {
+      if (x.asked(281, same(theirs2, state.ring))) {
+        if (x.asked(282, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1189,7 +1207,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(267, has(keysOf(state.reports), from2))) {
+      if (x.asked(283, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
@@ -1197,13 +1215,13 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        268,
+        284,
         size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2) || isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        269,
+        285,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1212,18 +1230,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(270, same(theirs3, state.ring))) {
+      if (x.asked(286, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'PromotionDue') {
-      state.partial = x.wrote(271, true)
+      state.partial = x.wrote(287, true)
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(272, false)
-      state.fresh = x.wrote(273, false)
+      state.waits = x.wrote(288, false)
+      state.fresh = x.wrote(289, false)
       break matched
     }
     {
@@ -1236,67 +1254,67 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:117)
+ * (spec/cluster/controller/results.mu:121)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    274,
+    290,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(274)
-  state.own = x.wrote(275, afterResult(x, state.own, job, ending))
+  )) return x.refuse(290)
+  state.own = x.wrote(291, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:133)
+ * (spec/cluster/controller/results.mu:137)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(276, done2 && action !== 'on')) {
-    state.fenced = x.wrote(277, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(292, done2 && action !== 'on')) {
+    state.fenced = x.wrote(293, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(278, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(294, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(279, has(state.rebooting, node) && has(state.members, node))) return x.refuse(279)
+  if (!x.asked(295, has(state.rebooting, node) && has(state.members, node))) return x.refuse(295)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(280, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(296, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(281, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(297, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:278)
+ * (spec/cluster/controller.mu:283)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(282, size(state.members) !== 0 && self === min(state.members, '279:36'))) return x.refuse(282)
+  if (!x.asked(298, size(state.members) !== 0 && self === min(state.members, '284:36'))) return x.refuse(298)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:282 */
+/** spec/cluster/controller.mu:287 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1316,7 +1334,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(283, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(299, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1327,15 +1345,22 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(284, !has(online(x), node2))) {
+      if (x.asked(300, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(285, has(keysOf(state.replica.cluster.hosts), node3))) {
-        orderFencing(x, node3, action, from2)
+      if (x.asked(301, has(keysOf(state.replica.cluster.hosts), node3))) {
+        orderFencing(x, node3, action, from2, false)
+        break matched
+      }
+    }
+    if (order.kind === 'FenceAtOnce') {
+      const { node: node4, action: action2 } = order
+      if (x.asked(302, has(keysOf(state.replica.cluster.hosts), node4))) {
+        orderFencing(x, node4, action2, from2, true)
         break matched
       }
     }
@@ -1354,47 +1379,47 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(286, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(303, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:79 */
+/** spec/cluster/controller/requests.mu:83 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(287, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(304, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    288,
+    305,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(289, state.phase === 'Acting')) {
+  if (x.asked(306, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
 
-/** spec/cluster/controller/requests.mu:85 */
+/** spec/cluster/controller/requests.mu:89 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(290, !same(written, state.attributes))) return x.refuse(290) // nothing has changed
+  if (!x.asked(307, !same(written, state.attributes))) return x.refuse(307) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(291, written)
+  state.attributes = x.wrote(308, written)
   // the first transition on this ring will use them
-  if (!x.asked(292, state.phase === 'Acting')) return x.refuse(292)
+  if (!x.asked(309, state.phase === 'Acting')) return x.refuse(309)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(293, completing)
+  state.restarting = x.wrote(310, completing)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/requests.mu:99 */
+/** spec/cluster/controller/requests.mu:103 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   awaitTime(x, cluster.cib)
   reconfigure(x, cluster, changed)
@@ -1409,7 +1434,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    294,
+    311,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1430,9 +1455,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(295, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(312, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(296, true)
+  state.held = x.wrote(313, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1443,10 +1468,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(297, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(297)
+  if (!x.asked(314, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(314)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    298,
+    315,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1462,7 +1487,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      299,
+      316,
       hostOf(
         valueAt(
           state.steps,
@@ -1475,7 +1500,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(300, true)
+  state.held = x.wrote(317, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1486,11 +1511,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    301,
+    318,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    302,
+    319,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1514,19 +1539,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(303, state.held || !same(without2, state.unheard))) return x.refuse(303)
-  if (x.asked(304, !same(without2, state.unheard))) {
+  if (!x.asked(320, state.held || !same(without2, state.unheard))) return x.refuse(320)
+  if (x.asked(321, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(305, false)
-  state.unheard = x.wrote(306, without2)
+  state.held = x.wrote(322, false)
+  state.unheard = x.wrote(323, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(307, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(307) // the request is not a shutdown
+  if (!x.asked(324, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(324) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1539,7 +1564,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(308, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(325, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1552,7 +1577,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(309, id === shutdownBarrierId)) return x.refuse(309) // the answer is for the runtime
+  if (!x.asked(326, id === shutdownBarrierId)) return x.refuse(326) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1560,7 +1585,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:71 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(310, state.phase === 'Acting')) {
+  if (x.asked(327, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1569,12 +1594,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(311, state.phase === 'Acting' && self === senior(x))) return x.refuse(311)
+  if (!x.asked(328, state.phase === 'Acting' && self === senior(x))) return x.refuse(328)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    312,
+    329,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1582,15 +1607,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )) {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
-  if (x.asked(313, isExpiryDue(x, reading.utc))) {
+  if (x.asked(330, isExpiryDue(x, reading.utc))) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    314,
+    331,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(314)
+  )) return x.refuse(331)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1622,17 +1647,17 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
   // a new ring gets a transition anyway
-  if (!x.asked(315, state.phase === 'Acting' && state.ringProtocol >= backOffProtocol)) return x.refuse(315)
+  if (!x.asked(332, state.phase === 'Acting' && state.ringProtocol >= backOffProtocol)) return x.refuse(332)
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
-/** spec/cluster/controller/transition.mu:36 */
+/** spec/cluster/controller/transition.mu:37 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.ringProtocol = x.wrote(316, protocol)
+  state.ringProtocol = x.wrote(333, protocol)
 }
 
-/** spec/cluster/controller/status-exchange.mu:32 */
+/** spec/cluster/controller/status-exchange.mu:35 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
@@ -1645,46 +1670,56 @@ function suspend(x: ControllerWork): void {
 /**
  * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
  * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
- * (spec/cluster/controller/status-exchange.mu:56)
+ * (spec/cluster/controller/status-exchange.mu:59)
  */
 function sendStatusReport(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(4, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
-  if (x.asked(5, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(6, state.ring.seq)
+  if (x.asked(5, state.survived && tracksSurvivors(x))) {
+    state.own = x.wrote(6, asSurvivor(state.own))
+  }
+  state.survived = x.wrote(7, false)
+  if (x.asked(8, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(9, state.ring.seq)
   }
   state.seen = x.wrote(
-    7,
+    10,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      8,
+      11,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:63:48')),
-              'spec/cluster/controller/status-exchange.mu:63:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:68:48')),
+              'spec/cluster/controller/status-exchange.mu:68:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(9, emptySet<NodeId>())
+  state.fenced = x.wrote(12, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
+  const returned = setOf<NodeId>(
+    pairs(keepKeys(cluster.hosts, state.members)).filter(
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:72:74')) &&
+        tracksSurvivors(x)
+    ).map(([n2, h2]) => n2),
+  )
   const absences = mapOf<NodeId, Absence>(
-    pairs(dropKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:70:13').peer !== null
+    pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
+      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:76:13').peer !== null
     ).map(
-      ([n2, h2]) => [
-        n2,
-        absenceOf(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:68:20'), get(state.asOf, n2) ?? 0),
+      ([n3, h3]) => [
+        n3,
+        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:74:20'), get(state.asOf, n3) ?? 0),
       ] as const
     ),
   )
@@ -1701,7 +1736,7 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(10, size(state.doubted) !== 0)) {
+  if (x.asked(13, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
@@ -1715,52 +1750,108 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:93)
+ * (spec/cluster/controller/status-exchange.mu:99)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(11, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(12, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(13, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    if (x.asked(14, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(15, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(16, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
 }
 
 /**
- * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
+ * Marks the members that were fenced without a reset, and probes the resources that their previous daemons have left.
  * (spec/cluster/controller/status-exchange.mu:110)
+ */
+function admitSurvivors(x: ControllerWork): void {
+  const { self, state } = x
+  for (const n of fencedSurvivors(state.reports).items) {
+    state.reports = x.wrote(
+      17,
+      put(
+        state.reports,
+        n,
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:112:7'), {
+          own: asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:112:36').own),
+        }),
+      ),
+    )
+    if (x.asked(18, n === self)) {
+      state.own = x.wrote(19, asSurvivor(state.own))
+    }
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:114:18').unprobed.items) {
+      state.reports = x.wrote(
+        20,
+        put(
+          state.reports,
+          n,
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:115:9'), {
+            own: withPendingOperation(
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:115:48').own,
+              job,
+            ),
+          }),
+        ),
+      )
+      if (x.asked(21, n === self)) {
+        state.inherited = x.wrote(22, dropKeys(state.inherited, setOf<Job>([job])))
+        state.own = x.wrote(23, withPendingOperation(state.own, job))
+        x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
+      }
+    }
+    state.reports = x.wrote(
+      24,
+      put(
+        state.reports,
+        n,
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:122:7'), {
+          unprobed: emptySet<Job>(),
+        }),
+      ),
+    )
+  }
+}
+
+/**
+ * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
+ * (spec/cluster/controller/status-exchange.mu:135)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(14, 'Acting')
+  x.become(25, 'Acting')
+  if (x.asked(26, tracksSurvivors(x))) {
+    admitSurvivors(x)
+  }
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(15, has(state.members, n))) {
+    if (x.asked(27, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:115:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:115:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:141:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:141:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:116:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:142:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:116:9',
+          'spec/cluster/controller/status-exchange.mu:142:9',
         ),
       })
     } else {
       state.seen = x.wrote(
-        16,
+        28,
         put(
           state.seen,
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:118:20',
+            'spec/cluster/controller/status-exchange.mu:144:20',
           ),
         ),
       )
@@ -1769,47 +1860,47 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:120:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:146:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:121:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:147:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:122:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:148:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:119:9',
+          'spec/cluster/controller/status-exchange.mu:145:9',
         ),
       })
     }
   }
-  state.asOf = x.wrote(17, state.seen)
-  state.doubted = x.wrote(18, state.doubts)
-  state.doubts = x.wrote(19, emptySet<string>())
+  state.asOf = x.wrote(29, state.seen)
+  state.doubted = x.wrote(30, state.doubts)
+  state.doubts = x.wrote(31, emptySet<string>())
   cib = alter(cib, {
-    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:129:16'),
+    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:155:16'),
   })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:131:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:157:51'),
     ),
   })
   state.replica = x.wrote(
-    20,
+    32,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   state.waits = x.wrote(
-    21,
+    33,
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(22, state.waits)) {
+  if (x.asked(34, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(23, false)
+    state.fresh = x.wrote(35, false)
   }
   state.reports = x.wrote(
-    24,
+    36,
     mapValues(state.reports, (r6, n2) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n2))),
   )
   adoptCarryover(x)
@@ -1819,19 +1910,19 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:155)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:181)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    25,
+    37,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(26, quorum(x))) {
+  if (x.asked(38, quorum(x))) {
     state.replica = x.wrote(
-      27,
+      39,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
@@ -1842,19 +1933,19 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:269) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:274) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    28,
+    40,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '270:56'), now),
-            '270:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '275:56'), now),
+            '275:5',
           ),
         }),
       }),
@@ -1864,22 +1955,22 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
 
 /**
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
- * (spec/cluster/controller/results.mu:19)
+ * (spec/cluster/controller/results.mu:20)
  */
 function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(29, has(keysOf(state.reports), from2))) {
+    if (x.asked(41, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        30,
+        42,
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:22:9'), {
+          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:23:9'), {
             own: afterResult(
               x,
-              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:22:42').own,
+              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:23:42').own,
               job,
               ending,
             ),
@@ -1890,7 +1981,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   } else {
     setHostHistory(x, h, afterResult(x, hostHistory(x, h), job, notBackdated(x, job, ending)))
     state.replica = x.wrote(
-      31,
+      43,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -1900,20 +1991,20 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = mine.items.some(
-      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:29:52'))
+      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:30:52'))
     )
     finish(x, mine)
-    if (x.asked(32, size(mine) !== 0 && !failed(job, ending))) {
-      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:32:53')))
+    if (x.asked(44, size(mine) !== 0 && !failed(job, ending))) {
+      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:33:53')))
     }
-    if (x.asked(33, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(45, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(34, from2 === self)) {
-        state.own = x.wrote(35, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      if (x.asked(46, from2 === self)) {
+        state.own = x.wrote(47, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
     if (x.asked(
-      36,
+      48,
       job.task === 'demote' &&
         historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable' &&
         !state.steps.values.some(s => stopsOn(s, job, h)),
@@ -1921,18 +2012,18 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       abortTransition(x, 'a demotion has replaced a reload')
     }
     if (x.asked(
-      37,
+      49,
       job.task === 'migrate_from' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable',
     )) {
-      if (x.asked(38, state.ringProtocol >= reloadFollowsProtocol)) {
-        state.partial = x.wrote(39, true)
+      if (x.asked(50, state.ringProtocol >= reloadFollowsProtocol)) {
+        state.partial = x.wrote(51, true)
       } else {
         abortTransition(x, 'a migration has replaced a reload')
       }
     }
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(40, job.task !== 'notify')) return
-    if (x.asked(41, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+    if (!x.asked(52, job.task !== 'notify')) return
+    if (x.asked(53, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
       abortTransition(x, 'an operation had an unexpected result')
     }
   }
@@ -1940,7 +2031,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
 
 /**
  * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:64)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:65)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
   const { state } = x
@@ -1952,13 +2043,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       first(
         new List<number>(
           indices(nodes).items.filter(
-            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:67:83').name === route.source
+            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:68:83').name === route.source
           ),
         ),
       ),
     )
     state.lasting = x.wrote(
-      42,
+      54,
       union(
         union(state.lasting, next),
         setOf<number>(
@@ -1969,40 +2060,40 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(43, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
+  if (!x.asked(55, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    44,
+    56,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(45, !state.stale)) {
-    state.doubted = x.wrote(46, without(state.doubted, names))
+  if (x.asked(57, !state.stale)) {
+    state.doubted = x.wrote(58, without(state.doubted, names))
   }
 }
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:81)
+ * (spec/cluster/controller/results.mu:82)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(47, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(48, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:84:13')
+  state.fenced = x.wrote(59, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(60, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:85:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    49,
+    61,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:86:46')),
-            'spec/cluster/controller/results.mu:86:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:87:46')),
+            'spec/cluster/controller/results.mu:87:5',
           ),
         }),
       }),
@@ -2014,28 +2105,28 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(50, alive || size(over) === 0)) {
+  if (x.asked(62, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(51, node === self)) {
+  if (x.asked(63, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:105) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:106) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    52,
+    64,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:106:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:107:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:108:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:109:13')
   finish(
     x,
     setOf<number>(
@@ -2045,17 +2136,20 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
+  if (x.asked(65, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+    abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
+  }
   setHostHistory(x, h, withUnfencedMark(hostHistory(x, h)))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(53, node === self)) {
-    state.own = x.wrote(54, withUnfencedMark(state.own))
+  if (x.asked(66, node === self)) {
+    state.own = x.wrote(67, withUnfencedMark(state.own))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(55, node === self)) {
+  if (x.asked(68, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -2063,11 +2157,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(56, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(69, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    57,
+    70,
     put(
       state.reports,
       fencer,
@@ -2083,9 +2177,9 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:40)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:41)
  */
-function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId): void {
+function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId, undelayed: boolean): void {
   const { state } = x
   const unusable = given(
     place(x),
@@ -2096,24 +2190,24 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:45:30'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:47:7'),
     action,
-  ), { delay: 0, barred: unusable })
+  ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:49 */
+/** spec/cluster/controller/requests.mu:53 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(58, has(nodes, self))) {
-    state.own = x.wrote(59, afterCleanup(state.own, cleanup, names))
+  if (x.asked(71, has(nodes, self))) {
+    state.own = x.wrote(72, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(60, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(73, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2123,7 +2217,7 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:63)
+ * (spec/cluster/controller/requests.mu:67)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
@@ -2134,13 +2228,13 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:73)
+ * (spec/cluster/controller/requests.mu:77)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(61, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(74, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    62,
+    75,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -2150,28 +2244,28 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
- * (spec/cluster/controller/requests.mu:105)
+ * (spec/cluster/controller/requests.mu:109)
  */
 function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<string>): void {
   const { state } = x
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (!x.asked(63, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(76, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:113:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:117:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        64,
+        77,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:114:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:118:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:114:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:118:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -2191,12 +2285,12 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
 
 /**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:124)
+ * (spec/cluster/controller/requests.mu:128)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(65, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(66, withStoppedInDoubt(state.own, names))
+  if (!x.asked(78, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(79, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2204,12 +2298,12 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:143)
+ * (spec/cluster/controller/requests.mu:147)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(67, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(68, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(80, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(81, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2219,57 +2313,57 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      69,
+      82,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:154:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:158:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:155:36'),
-        'spec/cluster/controller/requests.mu:155:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:159:36'),
+        'spec/cluster/controller/requests.mu:159:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:157:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:161:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:156:9',
+          'spec/cluster/controller/requests.mu:160:9',
         ),
       })
-    } else if (x.asked(70, has(keysOf(state.reports), n))) {
+    } else if (x.asked(83, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:161:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:161:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:165:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:165:48').own,
           ),
-          'spec/cluster/controller/requests.mu:161:9',
+          'spec/cluster/controller/requests.mu:165:9',
         ),
       })
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(71, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(84, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      72,
+      85,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:166:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:170:46')] as const
           ),
         ),
       ),
     )
-    state.index = x.wrote(73, indexOf(state.steps))
+    state.index = x.wrote(86, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.replica = x.wrote(74, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  state.replica = x.wrote(87, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
 }
 
 /**
@@ -2280,13 +2374,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(75, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(88, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    76,
+    89,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(77, true)
+  state.held = x.wrote(90, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -2304,7 +2398,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(78, has(state.remotes, host))) {
+  if (x.asked(91, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
@@ -2321,14 +2415,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(79, node === self)) {
+    if (x.asked(92, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(80, node === self)) return // another node shuts down
-    state.own = x.wrote(81, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(93, node === self)) return // another node shuts down
+    state.own = x.wrote(94, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
@@ -2336,7 +2430,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/time.mu:45 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(82, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
+  if (!x.asked(95, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
   x.emit(Announce$({
     kind: 'Announce',
     word: CarriedOver$({
@@ -2351,11 +2445,11 @@ function sendCarryover(x: ControllerWork): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
-  state.time = x.wrote(83, adopted.time)
-  state.locks = x.wrote(84, adopted.locks)
-  state.carried = x.wrote(85, emptyMap<NodeId, Carryover>())
+  state.time = x.wrote(96, adopted.time)
+  state.locks = x.wrote(97, adopted.locks)
+  state.carried = x.wrote(98, emptyMap<NodeId, Carryover>())
   state.replica = x.wrote(
-    86,
+    99,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
     }),
@@ -2367,15 +2461,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(87, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(88, calendarOf(cib) !== null)
+  if (!x.asked(100, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(101, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu:68 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(89, self === senior(x))) {
+  if (x.asked(102, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -2387,11 +2481,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(90, now)
-  state.awaitingTime = x.wrote(91, false)
-  state.locks = x.wrote(92, datedAt(state.locks, now.utc))
+  state.time = x.wrote(103, now)
+  state.awaitingTime = x.wrote(104, false)
+  state.locks = x.wrote(105, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(93, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(106, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -2403,11 +2497,11 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function recordLocks(x: ControllerWork, work: Work_): void {
   const { state } = x
   const kept = locksAfter(work, state.replica.cluster.hosts, state.locks)
-  if (x.asked(94, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
-    state.partial = x.wrote(95, true)
+  if (x.asked(107, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
+    state.partial = x.wrote(108, true)
   }
-  state.locks = x.wrote(96, kept)
-  if (x.asked(97, state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(109, kept)
+  if (x.asked(110, state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
 }
@@ -2415,8 +2509,8 @@ function recordLocks(x: ControllerWork, work: Work_): void {
 /** spec/cluster/controller/time.mu:121 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(98, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(99, dropKeys(state.locks, names))
+  if (!x.asked(111, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(112, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
@@ -2426,7 +2520,7 @@ function unlock(x: ControllerWork, names: SortedSet<string>): void {
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(100, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(113, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -2443,7 +2537,7 @@ function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: Sort
  */
 function planPromotionRetry(x: ControllerWork, cib: Cib, work: Work_): void {
   const { self, state } = x
-  if (x.asked(101, has(state.armed, promotionPause))) {
+  if (x.asked(114, has(state.armed, promotionPause))) {
     x.cancel(promotionPause)
   }
   const counts = setOf<number>(
@@ -2453,7 +2547,7 @@ function planPromotionRetry(x: ControllerWork, cib: Cib, work: Work_): void {
         !(state.ringProtocol >= keepsPromotedProtocol && startsBesidePromoted(s.deed, work))
     ).map(s => failedPromotions(s.deed, cib)),
   )
-  if (!x.asked(102, size(counts) !== 0)) return // no further transition would promote an instance
+  if (!x.asked(115, size(counts) !== 0)) return // no further transition would promote an instance
   const pause = itemAt(
     promotionPauses,
     min(
@@ -2462,9 +2556,9 @@ function planPromotionRetry(x: ControllerWork, cib: Cib, work: Work_): void {
     ),
     'spec/cluster/controller/promotion-retries.mu:40:17',
   )
-  if (x.asked(103, pause === 0 || state.ringProtocol < backOffProtocol)) {
-    state.partial = x.wrote(104, true)
-  } else if (x.asked(105, self === min(state.members, 'spec/cluster/controller/promotion-retries.mu:43:23'))) {
+  if (x.asked(116, pause === 0 || state.ringProtocol < backOffProtocol)) {
+    state.partial = x.wrote(117, true)
+  } else if (x.asked(118, self === min(state.members, 'spec/cluster/controller/promotion-retries.mu:43:23'))) {
     x.arm(
       promotionPause,
       delay(
@@ -2477,41 +2571,41 @@ function planPromotionRetry(x: ControllerWork, cib: Cib, work: Work_): void {
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:40)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:41)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(106, true)
-  state.onlyNotified = x.wrote(107, false)
-  state.restarting = x.wrote(108, emptySet<number>())
+  state.stale = x.wrote(119, true)
+  state.onlyNotified = x.wrote(120, false)
+  state.restarting = x.wrote(121, emptySet<number>())
 }
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:47)
+ * (spec/cluster/controller/transition.mu:48)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    109,
+    122,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:48:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:49:28'),
       }),
     }),
   )
   advance(x)
   if (x.asked(
-    110,
+    123,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(111, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(124, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(112, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(125, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -2520,7 +2614,7 @@ function afterEvent(x: ControllerWork): void {
     state.members,
     !state.waits,
   )
-  if (x.asked(113, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(126, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -2528,38 +2622,38 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:78)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:79)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(114, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(115, state.stale)) {
+  if (!x.asked(127, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(128, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(116, !state.held)) return // satellites have yet to report
-  if (!x.asked(117, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(118, state.stale && !underWay(x))) {
+  if (!x.asked(129, !state.held)) return // satellites have yet to report
+  if (!x.asked(130, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(131, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(119, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(132, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(120, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:85:5')
+  for (let turn = 0; x.asked(133, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:86:5')
     computeTransition(x)
   }
-  if (x.asked(121, state.stale)) {
-    state.due = x.wrote(122, emptySet<number>())
-    state.backlog = x.wrote(123, emptyMap<number, List<number>>())
+  if (x.asked(134, state.stale)) {
+    state.due = x.wrote(135, emptySet<number>())
+    state.backlog = x.wrote(136, emptyMap<number, List<number>>())
   }
-  if (!x.asked(124, !state.stale)) return // actions are in flight
+  if (!x.asked(137, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(125, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:93:5')
+  for (let turn2 = 0; x.asked(138, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:94:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2572,7 +2666,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:98:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:99:39')),
         ] as const
       ),
     ),
@@ -2581,7 +2675,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:111)
+ * (spec/cluster/controller/transition.mu:112)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2590,13 +2684,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(126, emptySet<number>())
+  state.due = x.wrote(139, emptySet<number>())
   if (x.asked(
-    127,
+    140,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:114:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:115:71').begun
       ),
   )) {
     return next
@@ -2604,14 +2698,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:123) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:124) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:124:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:125:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(128, isFull(x, h))) {
-        state.backlog = x.wrote(129, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(141, isFull(x, h))) {
+        state.backlog = x.wrote(142, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2622,64 +2716,64 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:131) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:132) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:132:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:133:54'))
-  for (let turn = 0; x.asked(130, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:133:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:133:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:134:54'))
+  for (let turn = 0; x.asked(143, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:134:5')
     if (x.asked(
-      131,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:10')) &&
+      144,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:41'),
-          'spec/cluster/controller/transition.mu:135:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:41'),
+          'spec/cluster/controller/transition.mu:136:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    132,
+    145,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:142) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:143) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      133,
+      146,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:144:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:145:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:144:55')) !== 'notify',
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:145:55')) !== 'notify',
     )) {
-      state.onlyNotified = x.wrote(134, false)
+      state.onlyNotified = x.wrote(147, false)
     }
-    state.due = x.wrote(135, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(148, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      136,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:148:39')),
+      149,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:39')),
     )
-    state.steps = x.wrote(137, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(150, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:161)
+ * (spec/cluster/controller/transition.mu:162)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(138, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:162:5')
+  for (let turn = 0; x.asked(151, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:163:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2688,7 +2782,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:169)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:170)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -2699,7 +2793,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:174:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:175:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -2710,12 +2804,12 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:182)
+ * (spec/cluster/controller/transition.mu:183)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(139, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(140, requests)
+  if (!x.asked(152, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(153, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2723,7 +2817,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:206)
+ * (spec/cluster/controller/transition.mu:207)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2742,184 +2836,187 @@ function computeTransition(x: ControllerWork): void {
       clearFailCount(x, h, name2)
     } else {}
   }
-  if (!x.asked(141, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
+  if (!x.asked(154, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
   const demoting = state.ringProtocol >= demotedProbeProtocol
   const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work, demoting)
   // nothing is urgent, so the aborted transition keeps its notifications
   if (!x.asked(
-    142,
+    155,
     !urgent || state.waits || pairs(next).some(([id, s2]) => id >= 0 && !same(s2.deed, Passes$({ kind: 'Passes' }))),
   )) return
-  state.stale = x.wrote(143, false)
-  state.restarting = x.wrote(144, emptySet<number>())
+  state.stale = x.wrote(156, false)
+  state.restarting = x.wrote(157, emptySet<number>())
   state.steps = x.wrote(
-    145,
+    158,
     state.ringProtocol >= oppositesProtocol ? withoutWaitingStarts(next, transition.work) : next,
   )
-  if (x.asked(146, state.waits && state.ringProtocol >= membersFirstProtocol)) {
-    state.steps = x.wrote(147, fencingMembersFirst(state.steps, cib))
+  if (x.asked(159, state.waits && state.ringProtocol >= membersFirstProtocol)) {
+    state.steps = x.wrote(160, fencingMembersFirst(state.steps, cib))
   }
-  if (x.asked(148, state.waits)) {
-    state.steps = x.wrote(149, withoutStartupFencing(state.steps, cib))
+  if (x.asked(161, state.waits)) {
+    state.steps = x.wrote(162, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(150, size(away) !== 0)) {
-    state.steps = x.wrote(151, independentOf(state.steps, transition.work, away))
+  if (x.asked(163, size(away) !== 0)) {
+    state.steps = x.wrote(164, independentOf(state.steps, transition.work, away))
+  }
+  if (x.asked(165, state.ringProtocol >= unfencingProtocol)) {
+    state.steps = x.wrote(166, stoppingSurvivorsFirst(state.steps, cib))
   }
   const count = size(state.steps)
-  if (x.asked(152, !urgent)) {
+  if (x.asked(167, !urgent)) {
     state.steps = x.wrote(
-      153,
+      168,
       probesFirst(state.steps, transition.work, probesMayFindActive(x), !state.unfencingFailed),
     )
   }
-  state.partial = x.wrote(154, urgent || size(state.steps) < count)
+  state.partial = x.wrote(169, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s3 => s3.action)),
     setOf<number>(pairs(state.steps).filter(([id2, s4]) => id2 >= 0).map(([id2, s4]) => s4.action)),
   )
-  if (x.asked(155, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(156, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(170, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(171, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(157, !state.partial)) {
-    state.steps = x.wrote(158, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(172, !state.partial)) {
+    state.steps = x.wrote(173, withReprobes(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(159, !urgent)) {
-    state.steps = x.wrote(160, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  if (x.asked(174, !urgent)) {
+    state.steps = x.wrote(175, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(161, !urgent)) {
-    state.steps = x.wrote(162, withTargetsPrepared(state.steps, transition.work))
+  if (x.asked(176, !urgent)) {
+    state.steps = x.wrote(177, withTargetsPrepared(state.steps, transition.work))
   }
-  state.exposed = x.wrote(163, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(164, indexOf(state.steps))
-  state.due = x.wrote(165, keysOf(state.steps))
-  state.backlog = x.wrote(166, emptyMap<number, List<number>>())
-  state.routes = x.wrote(167, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(168, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(178, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(179, indexOf(state.steps))
+  state.due = x.wrote(180, keysOf(state.steps))
+  state.backlog = x.wrote(181, emptyMap<number, List<number>>())
+  state.routes = x.wrote(182, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(183, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    169,
+    184,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(170, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(171, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:250:10') && !done2)) {
+    state.vacant = x.wrote(185, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(186, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:252:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(172, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(173, true)
+  if (x.asked(187, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(188, true)
   }
-  if (x.asked(174, state.ringProtocol >= fencedOppositeProtocol && handsOverByFencing(transition.work, state.steps))) {
-    state.partial = x.wrote(175, true)
+  if (x.asked(189, state.ringProtocol >= fencedOppositeProtocol && handsOverByFencing(transition.work, state.steps))) {
+    state.partial = x.wrote(190, true)
   }
-  if (x.asked(176, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(177, true)
+  if (x.asked(191, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(192, true)
   }
   if (x.asked(
-    178,
+    193,
     state.ringProtocol >= reloadFollowsProtocol && endsDanglingMigration(state.steps, transition.work),
   )) {
-    state.partial = x.wrote(179, true)
+    state.partial = x.wrote(194, true)
   }
-  if (x.asked(180, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
-    state.partial = x.wrote(181, true)
+  if (x.asked(195, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
+    state.partial = x.wrote(196, true)
   }
   planPromotionRetry(x, cib, transition.work)
   if (x.asked(
-    182,
+    197,
     state.partial && !urgent && size(state.index.fences) !== 0 && state.ringProtocol >= notifiesOnceProtocol,
   )) {
-    state.onlyNotified = x.wrote(183, state.steps.values.some(s6 => taskOf(s6) === 'notify'))
+    state.onlyNotified = x.wrote(198, state.steps.values.some(s6 => taskOf(s6) === 'notify'))
   }
-  if (x.asked(184, !urgent)) {
+  if (x.asked(199, !urgent)) {
     recordLocks(x, transition.work)
   }
-  if (x.asked(185, state.ringProtocol >= timelyExpiryProtocol)) {
-    state.nextExpiry = x.wrote(186, nextExpiryIn(transition.work))
+  if (x.asked(200, state.ringProtocol >= timelyExpiryProtocol)) {
+    state.nextExpiry = x.wrote(201, nextExpiryIn(transition.work))
   }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(187, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(188, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(202, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(203, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(189, barredOn(transition.work, h2))
+    state.barred = x.wrote(204, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:305)
+ * (spec/cluster/controller/transition.mu:307)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:307:45').action
-  if (x.asked(190, job.task === 'start' && has(state.locks, job.name))) {
-    state.locks = x.wrote(191, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:309:45').action
+  if (x.asked(205, job.task === 'start' && has(state.locks, job.name))) {
+    state.locks = x.wrote(206, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(192, has(state.remotes, h))) {
+  if (x.asked(207, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(193, route !== null)) {
-    state.doubted = x.wrote(194, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(208, route !== null)) {
+    state.doubted = x.wrote(209, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(195, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(210, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        196,
+        211,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:317:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:319:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(197, h === place(x))) return // another node runs it
-  state.own = x.wrote(198, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(199, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(212, h === place(x))) return // another node runs it
+  state.own = x.wrote(213, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(214, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:328)
+ * (spec/cluster/controller/transition.mu:330)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:329:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:331:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:331:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:333:59'))
         : false,
   )
-  if (x.asked(200, hostOf(step) === null || unreachable)) {
+  if (x.asked(215, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(201, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(216, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      202,
+      217,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:338:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:340:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(203, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(218, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -2932,15 +3029,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(204, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(205, withoutMonitor(state.own, job2))
+      if (!x.asked(219, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(220, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(206, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(207, true)
+      if (x.asked(221, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(222, true)
       }
       clearFailCount(x, h3, name2)
       break matched
@@ -2949,17 +3046,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(208, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(209, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(210, true)
+      if (!x.asked(223, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(224, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(225, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(211, state.exposed)) {
-        if (x.asked(212, h5 === place(x))) {
+      if (x.asked(226, state.exposed)) {
+        if (x.asked(227, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -2969,23 +3066,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        213,
+        228,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:370:52')),
-                'spec/cluster/controller/transition.mu:370:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:372:52')),
+                'spec/cluster/controller/transition.mu:372:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(214, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(215, true)
+      if (!x.asked(229, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(230, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -2997,46 +3094,46 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:381 */
+/** spec/cluster/controller/transition.mu:383 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(216, host === place(x))) {
-    state.own = x.wrote(217, withFailuresCleared(state.own, name2))
+  if (x.asked(231, host === place(x))) {
+    state.own = x.wrote(232, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:386 */
+/** spec/cluster/controller/transition.mu:388 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(218, host === place(x))) {
-    state.own = x.wrote(219, withoutHistory(state.own, name2))
+  if (x.asked(233, host === place(x))) {
+    state.own = x.wrote(234, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:394)
+ * (spec/cluster/controller/transition.mu:396)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(220, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(221, true)
+  if (x.asked(235, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(236, true)
   }
   // no monitor is pending
-  if (!x.asked(222, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(237, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(223, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(238, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(224, true)
+          state.partial = x.wrote(239, true)
           break matched
         }
       }
@@ -3047,19 +3144,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:174) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:176) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:176) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:178) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:178)
+ * (spec/cluster/controller.mu:180)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -3071,24 +3168,29 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:187) */
+/** The cluster properties. (spec/cluster/controller.mu:189) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:189) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:191) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:191 */
+/** spec/cluster/controller.mu:193 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
+/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:126) */
+function tracksSurvivors({ state }: ControllerReading): boolean {
+  return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
+}
+
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:144)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:170)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -3100,14 +3202,14 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:267) */
+/** A host's history in the replica. (spec/cluster/controller.mu:272) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '267:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '272:58'))
 }
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:125)
+ * (spec/cluster/controller/results.mu:129)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -3124,15 +3226,15 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
 
 /**
  * Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
- * (spec/cluster/controller/requests.mu:133)
+ * (spec/cluster/controller/requests.mu:137)
  */
 function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolean {
   const { state } = x
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:136:24'),
-    'spec/cluster/controller/requests.mu:136:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:140:24'),
+    'spec/cluster/controller/requests.mu:140:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -3205,7 +3307,7 @@ function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId)
 /**
  * Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the
  * notifications at once, and withdraw an unfencing that breaks a cycle (see `readySteps`). `UnfencingInCycle`
- * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:71)
+ * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:72)
  */
 function awaitsOnlyFencing({ state }: ControllerReading): boolean {
   return state.onlyNotified && keepKeys(state.steps, state.index.fences).values.some(s => s.begun)
@@ -3213,7 +3315,7 @@ function awaitsOnlyFencing({ state }: ControllerReading): boolean {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:74)
+ * (spec/cluster/controller/transition.mu:75)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -3221,7 +3323,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:102)
+ * (spec/cluster/controller/transition.mu:103)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -3232,18 +3334,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:120 */
+/** spec/cluster/controller/transition.mu:121 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:153 */
+/** spec/cluster/controller/transition.mu:154 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:157:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:157:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:158:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:158:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -3251,7 +3353,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:189)
+ * (spec/cluster/controller/transition.mu:190)
  */
 function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
@@ -3261,14 +3363,14 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:196:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:197:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:197:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:198:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:195:7',
+        'spec/cluster/controller/transition.mu:196:7',
       ),
     })
   }
@@ -3277,7 +3379,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:284)
+ * (spec/cluster/controller/transition.mu:286)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -3287,24 +3389,28 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:288 */
+/** spec/cluster/controller/transition.mu:290 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:290:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:292:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:293:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:295:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
+    undelayed: false,
+    restoring: false,
+    othersTried: null,
+    needsConsent: false,
   })
 }
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:299)
+ * (spec/cluster/controller/transition.mu:301)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3332,323 +3438,340 @@ const settingsOfController: Settings<ControllerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 34, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 35, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 36, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 4 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 5 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 61, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 10 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 85, column: 8, text: 'doubted != {}' },
-  /* 11 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 95, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 96, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 111, column: 5, text: 'become Acting', field: 'phase' },
-  /* 15 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 114, column: 10, text: 'n in members' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 118, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 126, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 127, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 132, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 134, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 8, text: 'awaitingNodes' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 156, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 8, text: 'quorum()' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 157, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 28 */ { kind: 'assign', file, line: 270, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 21, column: 18, text: 'from in keys(reports)' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 22, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 26, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 32 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 31, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 33 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 35, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 14, text: 'from == self' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 37, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 40, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) and no _, s in steps: stopsOn(s, job, Some(h))' },
-  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 45, column: 12, text: 'job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 47, column: 14, text: 'ringProtocol >= reloadFollowsProtocol' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 48, column: 13, text: 'partial := true', field: 'partial' },
-  /* 40 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 53, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 55, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 68, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 43 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 73, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 44 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 75, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 77, column: 8, text: 'not aborted' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 77, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 82, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 48 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 83, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 86, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 91, column: 8, text: 'alive or over == {}' },
-  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 98, column: 8, text: 'node == self' },
-  /* 52 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 106, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 113, column: 8, text: 'node == self' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 113, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 58 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 53, column: 8, text: 'self in nodes' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 53, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 56, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 61 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 74, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 75, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 109, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 114, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 65 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 125, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 66 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 126, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 144, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 68 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 145, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 154, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 160, column: 17, text: 'n in keys(reports)' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 8, text: 'given.hosts != before.hosts' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 166, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 167, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 170, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 75 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 76 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 78 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 82 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 46, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 52, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 87 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 89 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 91 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 93 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 97, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 116, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
-  /* 95 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 116, column: 75, text: 'partial := true', field: 'partial' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 117, column: 5, text: 'locks := kept', field: 'locks' },
-  /* 97 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 118, column: 8, text: 'exists _, lock in locks: lock.since == None' },
-  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 122, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 100 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 129, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 101 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 29, column: 8, text: 'armed(promotionPause)' },
-  /* 102 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 39, column: 10, text: 'counts != {}', reason: 'no further transition would promote an instance' },
-  /* 103 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 41, column: 8, text: 'pause == 0 or ringProtocol < backOffProtocol' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/promotion-retries.mu', line: 42, column: 7, text: 'partial := true', field: 'partial' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 43, column: 15, text: 'self == min(members)' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 41, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 48, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 111 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 55, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 112 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'remotes != {} and idle()' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 64, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 79, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 115 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 80, column: 8, text: 'aborted' },
-  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted and not underWay()' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 120 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 85, column: 11, text: 'aborted and not underWay()' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 87, column: 7, text: 'due := {}', field: 'due' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 88, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 124 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 90, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 125 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 93, column: 11, text: 'next != []' },
-  /* 126 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 113, column: 5, text: 'due := {}', field: 'due' },
-  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 128 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 125, column: 21, text: 'isFull(h)' },
-  /* 129 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 125, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 130 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 135, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 138, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 133 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 144, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 147, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 137 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 138 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 162, column: 11, text: 'unblockedLasting() != {}' },
-  /* 139 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 183, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 140 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 218, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
-  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 221, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 143 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 226, column: 8, text: 'awaitingNodes and ringProtocol >= membersFirstProtocol' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 7, text: 'steps := fencingMembersFirst(steps, cib)', field: 'steps' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 229, column: 8, text: 'awaitingNodes' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 150 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'away != {}' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 152 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 232, column: 8, text: 'not urgent' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 237, column: 8, text: 'doubted != {}' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 238, column: 8, text: 'not partial' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 239, column: 8, text: 'not urgent' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'not urgent' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 10, text: 'vacant[ticket] and not done' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 252, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 44, text: 'partial := true', field: 'partial' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 8, text: 'ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps)' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 7, text: 'partial := true', field: 'partial' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 256, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 43, text: 'partial := true', field: 'partial' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 257, column: 8, text: 'ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work)' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'partial := true', field: 'partial' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 260, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 7, text: 'partial := true', field: 'partial' },
-  /* 182 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 264, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
-  /* 184 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 267, column: 8, text: 'not urgent' },
-  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 268, column: 8, text: 'ringProtocol >= timelyExpiryProtocol' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 268, column: 47, text: 'nextExpiry := nextExpiryIn(transition.work)', field: 'nextExpiry' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 272, column: 12, text: 'remotes != {}' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 308, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 308, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 192 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 311, column: 8, text: 'h in remotes' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 314, column: 8, text: 'route != None' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 314, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 197 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 320, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 322, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 334, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 336, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 338, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 339, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 204 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 346, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 352, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 352, column: 74, text: 'partial := true', field: 'partial' },
-  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 358, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 361, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 361, column: 69, text: 'partial := true', field: 'partial' },
-  /* 211 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 365, column: 29, text: 'exposed' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 365, column: 43, text: 'Some(h) == place()' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 370, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 214 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 372, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 373, column: 9, text: 'released := true', field: 'released' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 384, column: 8, text: 'Some(host) == place()' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 384, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 389, column: 8, text: 'Some(host) == place()' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 389, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 397, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 397, column: 42, text: 'partial := true', field: 'partial' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 398, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 223 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 400, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 402, column: 9, text: 'partial := true', field: 'partial' },
-  /* 225 */ { kind: 'assign', file, line: 194, column: 26, text: 'inherited := probes', field: 'inherited' },
-  /* 226 */ { kind: 'assign', file, line: 195, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 23, column: 5, text: 'members := {}', field: 'members' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 28, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 29, column: 5, text: 'members := all', field: 'members' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 43, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 45, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 49, column: 8, text: 'not established' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 49, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 234 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 104, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 105, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 106, column: 8, text: 'self in keys(reports)' },
-  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 238 */ { kind: 'where', file, line: 202, column: 41, text: 'theirs == ring and from in members' },
-  /* 239 */ { kind: 'assign', file, line: 203, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 240 */ { kind: 'if', file, line: 204, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 241 */ { kind: 'if', file, line: 205, column: 12, text: 'members subset keys(reports)' },
-  /* 242 */ { kind: 'where', file, line: 207, column: 44, text: 'theirs == ring' },
-  /* 243 */ { kind: 'assign', file, line: 207, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 244 */ { kind: 'where', file, line: 208, column: 40, text: 'theirs == ring' },
-  /* 245 */ { kind: 'assign', file, line: 208, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 246 */ { kind: 'where', file, line: 209, column: 28, text: 'from in keys(reports)' },
-  /* 247 */ { kind: 'assign', file, line: 209, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 248 */ { kind: 'where', file, line: 210, column: 42, text: 'from in keys(reports)' },
-  /* 249 */ { kind: 'assign', file, line: 210, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 250 */ { kind: 'where', file, line: 215, column: 35, text: 'done and from in keys(reports)' },
-  /* 251 */ { kind: 'assign', file, line: 216, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 252 */ { kind: 'if', file, line: 217, column: 12, text: 'from == self' },
-  /* 253 */ { kind: 'assign', file, line: 217, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 254 */ { kind: 'where', file, line: 219, column: 42, text: 'theirs == ring' },
-  /* 255 */ { kind: 'where', file, line: 220, column: 42, text: 'theirs == ring' },
-  /* 256 */ { kind: 'if', file, line: 220, column: 63, text: 'fencer == self' },
-  /* 257 */ { kind: 'where', file, line: 223, column: 30, text: 'from in keys(reports)' },
-  /* 258 */ { kind: 'where', file, line: 233, column: 35, text: 'done' },
-  /* 259 */ { kind: 'where', file, line: 234, column: 34, text: 'done' },
-  /* 260 */ { kind: 'where', file, line: 235, column: 28, text: 'not unfencingFailed' },
-  /* 261 */ { kind: 'assign', file, line: 236, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 262 */ { kind: 'where', file, line: 240, column: 28, text: 'from in keys(reports)' },
-  /* 263 */ { kind: 'assign', file, line: 241, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 264 */ { kind: 'where', file, line: 244, column: 42, text: 'theirs == ring' },
-  /* 265 */ { kind: 'where', file, line: 245, column: 42, text: 'theirs == ring' },
-  /* 266 */ { kind: 'if', file, line: 245, column: 63, text: 'fencer == self' },
-  /* 267 */ { kind: 'where', file, line: 248, column: 30, text: 'from in keys(reports)' },
-  /* 268 */ { kind: 'if', file, line: 250, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
-  /* 269 */ { kind: 'assign', file, line: 253, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 270 */ { kind: 'where', file, line: 255, column: 42, text: 'theirs == ring' },
-  /* 271 */ { kind: 'assign', file, line: 256, column: 23, text: 'partial := true', field: 'partial' },
-  /* 272 */ { kind: 'assign', file, line: 258, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 273 */ { kind: 'assign', file, line: 259, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 274 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 118, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 275 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 120, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 276 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 134, column: 8, text: 'done and action != "on"' },
-  /* 277 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 134, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 278 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 279 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 282 */ { kind: 'when', file, line: 279, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 283 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 284 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
-  /* 285 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 286 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 33, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 287 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 80, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 288 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 81, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 289 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 82, column: 8, text: 'phase == Acting' },
-  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 86, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 88, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 292 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 89, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 95, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 299 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 303 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 307 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 309 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 312 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 313 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 83, column: 8, text: 'isExpiryDue(reading.utc)' },
-  /* 314 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 85, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 49, column: 10, text: 'phase == Acting and ringProtocol >= backOffProtocol', reason: 'a new ring gets a transition anyway' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 36, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 37, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 38, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 4 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'survived := false', field: 'survived' },
+  /* 8 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 13 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 91, column: 8, text: 'doubted != {}' },
+  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 103, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 112, column: 7, text: 'reports[n].own := asSurvivor(reports[n].own)', field: 'reports' },
+  /* 18 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 113, column: 10, text: 'n == self' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 113, column: 22, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 115, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 116, column: 12, text: 'n == self' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 117, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 118, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 5, text: 'become Acting', field: 'phase' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 8, text: 'tracksSurvivors()' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 10, text: 'n in members' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 161, column: 8, text: 'awaitingNodes' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 161, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 8, text: 'quorum()' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 40 */ { kind: 'assign', file, line: 275, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 22, column: 18, text: 'from in keys(reports)' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 23, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 27, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 38, column: 14, text: 'from == self' },
+  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 38, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) and no _, s in steps: stopsOn(s, job, Some(h))' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
+  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 48, column: 14, text: 'ringProtocol >= reloadFollowsProtocol' },
+  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 13, text: 'partial := true', field: 'partial' },
+  /* 52 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 54, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 56, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 69, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 55 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 74, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 56 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 76, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 78, column: 8, text: 'not aborted' },
+  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
+  /* 64 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 112, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 117, column: 8, text: 'node == self' },
+  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 117, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'self in nodes' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 57, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 60, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 74 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 113, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 129, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 130, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 148, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 149, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 158, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 164, column: 17, text: 'n in keys(reports)' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 169, column: 8, text: 'given.hosts != before.hosts' },
+  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 170, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 171, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 174, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
+  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 93 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 95 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 46, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 52, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 100 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
+  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 106 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 97, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 116, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 116, column: 75, text: 'partial := true', field: 'partial' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 117, column: 5, text: 'locks := kept', field: 'locks' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 118, column: 8, text: 'exists _, lock in locks: lock.since == None' },
+  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 122, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 129, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 29, column: 8, text: 'armed(promotionPause)' },
+  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 39, column: 10, text: 'counts != {}', reason: 'no further transition would promote an instance' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 41, column: 8, text: 'pause == 0 or ringProtocol < backOffProtocol' },
+  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/promotion-retries.mu', line: 42, column: 7, text: 'partial := true', field: 'partial' },
+  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 43, column: 15, text: 'self == min(members)' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 124 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 65, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 80, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 81, column: 8, text: 'aborted' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted and not underWay()' },
+  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 133 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 86, column: 11, text: 'aborted and not underWay()' },
+  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 88, column: 7, text: 'due := {}', field: 'due' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 89, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 91, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 138 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 94, column: 11, text: 'next != []' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 114, column: 5, text: 'due := {}', field: 'due' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 141 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 126, column: 21, text: 'isFull(h)' },
+  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 126, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 143 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 134, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 136, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 139, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 145, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 151 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 163, column: 11, text: 'unblockedLasting() != {}' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 219, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
+  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 222, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
+  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 227, column: 8, text: 'awaitingNodes and ringProtocol >= membersFirstProtocol' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 7, text: 'steps := fencingMembersFirst(steps, cib)', field: 'steps' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'awaitingNodes' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 231, column: 8, text: 'away != {}' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 232, column: 8, text: 'ringProtocol >= unfencingProtocol' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 44, text: 'steps := stoppingSurvivorsFirst(steps, cib)', field: 'steps' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 234, column: 8, text: 'not urgent' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 239, column: 8, text: 'doubted != {}' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'not partial' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'not urgent' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'not urgent' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 252, column: 10, text: 'vacant[ticket] and not done' },
+  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 44, text: 'partial := true', field: 'partial' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 255, column: 8, text: 'ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps)' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 7, text: 'partial := true', field: 'partial' },
+  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 258, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 43, text: 'partial := true', field: 'partial' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 8, text: 'ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work)' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 7, text: 'partial := true', field: 'partial' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 7, text: 'partial := true', field: 'partial' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'not urgent' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 270, column: 8, text: 'ringProtocol >= timelyExpiryProtocol' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 47, text: 'nextExpiry := nextExpiryIn(transition.work)', field: 'nextExpiry' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 274, column: 12, text: 'remotes != {}' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'h in remotes' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'route != None' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 322, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 348, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 349, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 354, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 354, column: 74, text: 'partial := true', field: 'partial' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 360, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 363, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 363, column: 69, text: 'partial := true', field: 'partial' },
+  /* 226 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 367, column: 29, text: 'exposed' },
+  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 367, column: 43, text: 'Some(h) == place()' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 372, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 229 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 374, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 375, column: 9, text: 'released := true', field: 'released' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 386, column: 8, text: 'Some(host) == place()' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 386, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 391, column: 8, text: 'Some(host) == place()' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 391, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 399, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 399, column: 42, text: 'partial := true', field: 'partial' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 400, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 238 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 402, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 404, column: 9, text: 'partial := true', field: 'partial' },
+  /* 240 */ { kind: 'assign', file, line: 197, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 241 */ { kind: 'assign', file, line: 198, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 242 */ { kind: 'assign', file, line: 200, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 26, column: 5, text: 'members := {}', field: 'members' },
+  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 31, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'members := all', field: 'members' },
+  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 8, text: 'not established' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 250 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 8, text: 'self in keys(reports)' },
+  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 254 */ { kind: 'where', file, line: 207, column: 41, text: 'theirs == ring and from in members' },
+  /* 255 */ { kind: 'assign', file, line: 208, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 256 */ { kind: 'if', file, line: 209, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 257 */ { kind: 'if', file, line: 210, column: 12, text: 'members subset keys(reports)' },
+  /* 258 */ { kind: 'where', file, line: 212, column: 44, text: 'theirs == ring' },
+  /* 259 */ { kind: 'assign', file, line: 212, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 260 */ { kind: 'where', file, line: 213, column: 40, text: 'theirs == ring' },
+  /* 261 */ { kind: 'assign', file, line: 213, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 262 */ { kind: 'where', file, line: 214, column: 28, text: 'from in keys(reports)' },
+  /* 263 */ { kind: 'assign', file, line: 214, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 264 */ { kind: 'where', file, line: 215, column: 42, text: 'from in keys(reports)' },
+  /* 265 */ { kind: 'assign', file, line: 215, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 266 */ { kind: 'where', file, line: 220, column: 35, text: 'done and from in keys(reports)' },
+  /* 267 */ { kind: 'assign', file, line: 221, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 268 */ { kind: 'if', file, line: 222, column: 12, text: 'from == self' },
+  /* 269 */ { kind: 'assign', file, line: 222, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 270 */ { kind: 'where', file, line: 224, column: 42, text: 'theirs == ring' },
+  /* 271 */ { kind: 'where', file, line: 225, column: 42, text: 'theirs == ring' },
+  /* 272 */ { kind: 'if', file, line: 225, column: 63, text: 'fencer == self' },
+  /* 273 */ { kind: 'where', file, line: 228, column: 30, text: 'from in keys(reports)' },
+  /* 274 */ { kind: 'where', file, line: 238, column: 35, text: 'done' },
+  /* 275 */ { kind: 'where', file, line: 239, column: 34, text: 'done' },
+  /* 276 */ { kind: 'where', file, line: 240, column: 28, text: 'not unfencingFailed' },
+  /* 277 */ { kind: 'assign', file, line: 241, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 278 */ { kind: 'where', file, line: 245, column: 28, text: 'from in keys(reports)' },
+  /* 279 */ { kind: 'assign', file, line: 246, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 280 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
+  /* 281 */ { kind: 'where', file, line: 250, column: 42, text: 'theirs == ring' },
+  /* 282 */ { kind: 'if', file, line: 250, column: 63, text: 'fencer == self' },
+  /* 283 */ { kind: 'where', file, line: 253, column: 30, text: 'from in keys(reports)' },
+  /* 284 */ { kind: 'if', file, line: 255, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
+  /* 285 */ { kind: 'assign', file, line: 258, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 286 */ { kind: 'where', file, line: 260, column: 42, text: 'theirs == ring' },
+  /* 287 */ { kind: 'assign', file, line: 261, column: 23, text: 'partial := true', field: 'partial' },
+  /* 288 */ { kind: 'assign', file, line: 263, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 289 */ { kind: 'assign', file, line: 264, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 295 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 298 */ { kind: 'when', file, line: 284, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 300 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
+  /* 301 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 302 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 34, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'phase == Acting' },
+  /* 307 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 309 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 99, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 314 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 320 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 83, column: 8, text: 'isExpiryDue(reading.utc)' },
+  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 85, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 49, column: 10, text: 'phase == Acting and ringProtocol >= backOffProtocol', reason: 'a new ring gets a transition anyway' },
+  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3664,6 +3787,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'since', shape: { kind: 'int' }, durable: false },
     { name: 'own', shape: OwnShape, durable: false },
     { name: 'inherited', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } }, durable: false },
+    { name: 'survived', shape: { kind: 'bool' }, durable: false },
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape }, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'bool' }, durable: false },
@@ -3799,7 +3923,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '1aa15ff27f5975e1f544db7a9d85c52a134129301e6a54171aecbb9aac9b5d98',
+  hash: '72acb70dbd2c962070c22203093e6088c4d5e21db128a5629a57f5561ce10eb9',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

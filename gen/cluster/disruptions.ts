@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'f5638c74981df7c451809e9ae2f6f130b2baf8fe224795b404eb4273a3ac6619',
+  hash: '9008221dc4536ce538b00b79393d4c24f25a86f27b0a5b8d7d6e3d186b25d8d4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'e1cf6fbfdc05cc59a3f83c67e1a608381488ead96ffb6098a681eb21d3b163a4',
+  hash: '20f16961c221c65b27c4992fde120566abdd15b5606222ebf94103de9a30da28',
   config: settings.fields,
   phases: [],
   state: rules.state,

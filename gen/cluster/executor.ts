@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '9ab6b0f670af6ae47d9602c889c38f72338b65ed06b08431a7663b528d885923',
+  hash: '2d017fee405311796e98a37af1e01430ecf95796f44554ded694844e72c5f6bc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,9 +1,9 @@
 // Written by `npm run gen` from spec/cluster/fence-devices.mu. Do not edit.
 
-import { among, given, has, meets, without } from '../../src/core/ops.ts'
+import { alter, among, given, has, meets, merge, without } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import type { Device } from '../cluster/fence-levels.ts'
 
 /**
@@ -20,7 +20,9 @@ const { int } = partialOps(file)
  * - `check`: `pcmk_host_check`.
  * - `hosts`: the nodes of `pcmk_host_list` and `pcmk_host_map`; `None` if neither is set.
  * - `plugs`: the values of `plug`, and of the parameter that `pcmk_host_argument` names.
- * - `provides`: the meta-attribute of that name. (spec/cluster/fence-devices.mu:12)
+ * - `provides`: the meta-attribute of that name.
+ * - `remapped`: the result of `remappedActions`.
+ * - `onTimeout`: `pcmk_on_timeout`. (spec/cluster/fence-devices.mu:14)
  */
 export type DeviceSettings = Rec & {
   readonly name: string
@@ -28,9 +30,21 @@ export type DeviceSettings = Rec & {
   readonly hosts: SortedSet<string> | null
   readonly plugs: SortedSet<string>
   readonly provides: string | null
+  readonly remapped: SortedMap<string, string> | null
+  readonly onTimeout: number | null
 }
 
-/** The runtime draws the delay from this range. (spec/cluster/fence-devices.mu:43) */
+/**
+ * The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`.
+ * (spec/cluster/fence-devices.mu:25)
+ */
+export type Abilities = Rec & {
+  readonly actions: SortedSet<string>
+  readonly automatic: SortedSet<string>
+  readonly onTarget: SortedSet<string>
+}
+
+/** The runtime draws the delay from this range. (spec/cluster/fence-devices.mu:66) */
 export type DelayRange = Rec & { readonly least: number; readonly most: number }
 
 export const DeviceSettingsShape: RecordShape = {
@@ -43,6 +57,19 @@ export const DeviceSettingsShape: RecordShape = {
     { name: 'hosts', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'text' } } } },
     { name: 'plugs', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'provides', shape: { kind: 'option', of: { kind: 'text' } } },
+    { name: 'remapped', shape: { kind: 'option', of: { kind: 'map', key: { kind: 'text' }, of: { kind: 'text' } } } },
+    { name: 'onTimeout', shape: { kind: 'option', of: { kind: 'int' } } },
+  ],
+}
+
+export const AbilitiesShape: RecordShape = {
+  kind: 'record',
+  name: 'Abilities',
+  tag: false,
+  fields: [
+    { name: 'actions', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'automatic', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'onTarget', shape: { kind: 'set', of: { kind: 'text' } } },
   ],
 }
 
@@ -53,24 +80,49 @@ export const DelayRangeShape: RecordShape = {
   fields: [{ name: 'least', shape: { kind: 'int' } }, { name: 'most', shape: { kind: 'int' } }],
 }
 
-const Device$ = maker<Device>('name', 'check', 'listed', 'actions', 'elsewhere', 'unfences')
+const Device$ = maker<Device>(
+  'name',
+  'check',
+  'listed',
+  'actions',
+  'elsewhere',
+  'unfences',
+  'automatic',
+  'onTarget',
+  'remapped',
+  'onTimeout',
+)
 const DelayRange$ = maker<DelayRange>('least', 'most')
+
+/** A call of `on` starts within this time of its proposal, or not at all (see `cluster/fencer/consent`). */
+export const consentLasts: number = 10000
 
 export const defaultAttempts: number = 2
 
 export const retryDelay: number = 1000
 
 /**
- * Whether the agent's metadata decides how the device is checked (see `checkOf`).
- * (spec/cluster/fence-devices.mu:15)
+ * The values of `pcmk_ACTION_action` by action, completed from the obsolete parameter `action` as in Pacemaker.
+ * (spec/cluster/fence-devices.mu:28)
  */
-export function needsMetadata(settings: DeviceSettings): boolean {
-  return settings.check === null && settings.hosts === null
+export function remappedActions(explicit: SortedMap<string, string>, action: string): SortedMap<string, string> {
+  return action === '' || action === 'reboot'
+    ? explicit
+    : merge(mapOf<string, string>([['reboot', action], ['off', action]]), explicit)
+}
+
+/** spec/cluster/fence-devices.mu:31 */
+export function withAbilities(device: Device, abilities: Abilities): Device {
+  return alter(device, {
+    actions: abilities.actions,
+    automatic: has(abilities.automatic, 'on'),
+    onTarget: abilities.onTarget,
+  })
 }
 
 /**
  * Describes a device for one target. `names` are those of all nodes, and `actions` those in the agent's metadata.
- * (spec/cluster/fence-devices.mu:18)
+ * (spec/cluster/fence-devices.mu:39)
  */
 export function deviceFor(
   settings: DeviceSettings,
@@ -85,17 +137,21 @@ export function deviceFor(
     actions,
     elsewhere: meets(settings.plugs, without(names, setOf<string>([target]))),
     unfences: settings.provides === 'unfencing',
+    automatic: false,
+    onTarget: null,
+    remapped: settings.remapped,
+    onTimeout: settings.onTimeout,
   })
 }
 
-/** Whether an action only asks if the device knows the target. (spec/cluster/fence-devices.mu:32) */
+/** Whether an action only asks if the device knows the target. (spec/cluster/fence-devices.mu:55) */
 export function isQuery(action: string): boolean {
   return action === 'list' || action === 'status'
 }
 
 /**
  * The agent's name for an action. Any unknown value of `stonith-action` means a reboot.
- * (spec/cluster/fence-devices.mu:35)
+ * (spec/cluster/fence-devices.mu:58)
  */
 export function agentActionOf(action: string): string {
   return among<string>(action, 'off', 'on') || isQuery(action) ? action : action === 'poweroff' ? 'off' : 'reboot'
@@ -103,7 +159,7 @@ export function agentActionOf(action: string): string {
 
 /**
  * An agent that cannot reboot switches the node off. `canReboot` is `None` if its metadata could not be read.
- * (spec/cluster/fence-devices.mu:39)
+ * (spec/cluster/fence-devices.mu:62)
  */
 export function supportedAction(action: string, canReboot: boolean | null): string {
   return action === 'reboot' && canReboot === false ? 'off' : action
@@ -111,7 +167,7 @@ export function supportedAction(action: string, canReboot: boolean | null): stri
 
 /**
  * The delay before a node is fenced: `pcmk_delay_base`, extended at random up to `pcmk_delay_max`. It keeps two nodes from fencing each
- * other at the same time. (spec/cluster/fence-devices.mu:47)
+ * other at the same time. (spec/cluster/fence-devices.mu:70)
  */
 export function delayRange(action: string, base: number | null, maximum: number | null): DelayRange {
   const least2 = base ?? 0
@@ -128,7 +184,7 @@ export function delayRange(action: string, base: number | null, maximum: number 
 
 /**
  * Whether an agent's exit code means success. `status` exits with 2 for a plug that is off.
- * (spec/cluster/fence-devices.mu:57)
+ * (spec/cluster/fence-devices.mu:80)
  */
 export function isSuccessfulExit(action: string, code: number): boolean {
   return code === 0 || action === 'status' && code === 2
@@ -136,8 +192,8 @@ export function isSuccessfulExit(action: string, code: number): boolean {
 
 /**
  * Whether a failed attempt is repeated: up to `pcmk_ACTION_retries` attempts in all, while over 30 % of the timeout is left.
- * (spec/cluster/fence-devices.mu:63)
+ * (spec/cluster/fence-devices.mu:89)
  */
 export function mayRetry(attempt: number, attempts: number | null, elapsed: number, timeout: number): boolean {
-  return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '64:45') < int(7 * timeout, '64:60')
+  return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '90:45') < int(7 * timeout, '90:60')
 }

@@ -48,14 +48,19 @@ export const FenceEventShape: RecordShape = {
   ],
 }
 
-/** spec/cluster/fence-events.mu:18 */
+/** Whether the result of `action` answers a request for `requested`. (spec/cluster/fence-events.mu:19) */
+export function alsoAnswers(action: string, requested: string): boolean {
+  return action === requested || action === 'off' && requested === 'reboot'
+}
+
+/** spec/cluster/fence-events.mu:21 */
 export function inOrder(events: SortedSet<FenceEvent>): List<FenceEvent> {
   return new List<FenceEvent>(sortBy(events.items, e => [e.number, e.at]))
 }
 
 /**
  * The latest `most` successes and the latest `most` failures. Repeated failures of the same action on the same target take one entry.
- * The result does not depend on the order in which histories are merged. (spec/cluster/fence-events.mu:22)
+ * The result does not depend on the order in which histories are merged. (spec/cluster/fence-events.mu:25)
  */
 export function retained(events: SortedSet<FenceEvent>, most: number): SortedSet<FenceEvent> {
   const latest = reverse(inOrder(events))

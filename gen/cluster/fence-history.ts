@@ -10,10 +10,10 @@ import {
   emptySet,
   get,
   has,
-  intersect,
   keepKeys,
   keysOf,
   merge,
+  pairs,
   put,
   size,
   subset,
@@ -35,7 +35,12 @@ import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
 import { type FenceEvent, FenceEventShape, type Means, retained } from '../cluster/fence-events.ts'
-import { type FencingFailed, FencingFailedShape } from '../cluster/fence-scheduler.ts'
+import {
+  type FencingFailed,
+  FencingFailedShape,
+  type UnfencingOverruled,
+  UnfencingOverruledShape,
+} from '../cluster/fence-scheduler.ts'
 import { type FencingOver, FencingOverShape, type Survey, SurveyShape, selfReset } from '../cluster/fencer.ts'
 import {
   type Announce,
@@ -71,13 +76,14 @@ export type EventDated = Rec & { readonly kind: 'EventDated'; readonly event: Fe
 /**
  * `Rebooted`: the node was rebooted although the request was for off. `AllFailed`: every member tried and failed. `Interrupted`: a new
  * ring includes the target before the result is known. The request is not repeated there, because that could fence the target twice.
- * (spec/cluster/fence-history.mu:20)
+ * An unfencing is interrupted by any new ring, and by a fencing of its target.
+ * (spec/cluster/fence-history.mu:21)
  */
 export type FenceOutcome = 'AsOrdered' | 'Rebooted' | 'AllFailed' | 'Interrupted'
 
 /**
  * To the runtime: the outcome of a request that an operator made on this node.
- * (spec/cluster/fence-history.mu:22)
+ * (spec/cluster/fence-history.mu:23)
  */
 export type FenceAnswer = Rec & { readonly kind: 'FenceAnswer'; readonly node: NodeId; readonly outcome: FenceOutcome }
 
@@ -132,6 +138,8 @@ export interface FenceHistoryState {
   readonly origins: SortedMap<NodeId, NodeId>
   /** The same, as it was when this node's own attempt began. An attempt can outlast the ring. */
   readonly attempted: SortedMap<NodeId, NodeId>
+  /** Like `origins`, for requests to unfence. */
+  readonly unfencingOrigins: SortedMap<NodeId, NodeId>
   /** For each target, the action for which an operator on this node is waiting. */
   readonly awaited: SortedMap<NodeId, string>
   readonly armed: SortedSet<Named>
@@ -147,6 +155,7 @@ function fresh(): FenceHistoryState {
     events: emptySet<FenceEvent>(),
     origins: emptyMap<NodeId, NodeId>(),
     attempted: emptyMap<NodeId, NodeId>(),
+    unfencingOrigins: emptyMap<NodeId, NodeId>(),
     awaited: emptyMap<NodeId, string>(),
     armed: emptySet(),
   }
@@ -158,6 +167,7 @@ function copy(state: FenceHistoryState): Open<FenceHistoryState> {
     events: state.events,
     origins: state.origins,
     attempted: state.attempted,
+    unfencingOrigins: state.unfencingOrigins,
     awaited: state.awaited,
     armed: state.armed,
   }
@@ -168,6 +178,7 @@ function react(name: string): Reaction<FenceHistoryWork> {
   return match<string, Reaction<FenceHistoryWork>>(name)
     .with('start', () => () => {})
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('UnfencingOverruled', () => (x, { body }) => onUnfencingOverruled(x, body as UnfencingOverruled))
     .with('SyncDone', () => x => onSyncDone(x))
     .with('FencingOrdered', () => (x, { body }) => onFencingOrdered(x, body as FencingOrdered))
     .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
@@ -184,84 +195,100 @@ function react(name: string): Reaction<FenceHistoryWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fence-history.mu:40 */
+/** spec/cluster/fence-history.mu:43 */
 function onRegular(x: FenceHistoryWork, { members }: Regular): void {
   const { state } = x
   state.origins = x.wrote(4, dropKeys(state.origins, members))
-  for (const node of intersect(keysOf(state.awaited), members).items) {
+  state.unfencingOrigins = x.wrote(5, emptyMap<NodeId, NodeId>())
+  for (const [node, action] of pairs(state.awaited)) {
+    if (x.asked(6, has(members, node) || action === 'on')) {
+      conclude(x, node, 'Interrupted')
+    }
+  }
+}
+
+/** spec/cluster/fence-history.mu:50 */
+function onUnfencingOverruled(x: FenceHistoryWork, { node }: UnfencingOverruled): void {
+  const { state } = x
+  state.unfencingOrigins = x.wrote(7, dropKeys(state.unfencingOrigins, setOf<NodeId>([node])))
+  if (x.asked(8, get(state.awaited, node) === 'on')) {
     conclude(x, node, 'Interrupted')
   }
 }
 
-/** spec/cluster/fence-history.mu:44 */
+/** spec/cluster/fence-history.mu:54 */
 function onSyncDone(x: FenceHistoryWork): void {
   const { state } = x
-  if (x.asked(5, size(state.events) !== 0)) {
+  if (x.asked(9, size(state.events) !== 0)) {
     x.emit(Announce$({ kind: 'Announce', word: KnowsFencings$({ kind: 'KnowsFencings', events: state.events }) }))
   }
 }
 
-/** spec/cluster/fence-history.mu:48 */
+/** spec/cluster/fence-history.mu:58 */
 function onFencingOrdered(x: FenceHistoryWork, { node, request, origin }: FencingOrdered): void {
   const { self, state } = x
-  state.origins = x.wrote(6, put(state.origins, node, origin))
-  if (x.asked(7, origin === self)) {
-    state.awaited = x.wrote(8, put(state.awaited, node, request.action))
-  }
-}
-
-/** spec/cluster/fence-history.mu:52 */
-function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
-  const { state } = x
-  state.attempted = x.wrote(
-    9,
-    merge(dropKeys(state.attempted, setOf<NodeId>([node])), keepKeys(state.origins, setOf<NodeId>([node]))),
-  )
-}
-
-/** spec/cluster/fence-history.mu:54 */
-function onFencingOver(x: FenceHistoryWork, { node, action, done: done2, succeeded }: FencingOver): void {
-  const { state } = x
-  if (!x.asked(10, done2)) return x.refuse(10) // the next member tries
-  if (x.asked(11, has(succeeded, selfReset))) {
-    record(x, node, 'reboot', get(state.attempted, node), 'ByWatchdog', true)
+  if (x.asked(10, request.action === 'on')) {
+    state.unfencingOrigins = x.wrote(11, put(state.unfencingOrigins, node, origin))
   } else {
-    record(x, node, action, get(state.attempted, node), 'ByDevice', true)
+    state.origins = x.wrote(12, put(state.origins, node, origin))
+  }
+  if (x.asked(13, origin === self)) {
+    state.awaited = x.wrote(14, put(state.awaited, node, request.action))
   }
 }
 
 /** spec/cluster/fence-history.mu:62 */
-function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: FencingFailed): void {
-  const { self, state } = x
-  if (x.asked(12, itemAt(fencers, 0, '63:8') === self)) {
-    record(x, node, action, get(state.origins, node), 'ByDevice', false)
-  }
-  state.origins = x.wrote(13, dropKeys(state.origins, setOf<NodeId>([node])))
+function onSurvey(x: FenceHistoryWork, { node }: Survey): void {
+  const { state } = x
+  state.attempted = x.wrote(
+    15,
+    merge(dropKeys(state.attempted, setOf<NodeId>([node])), keepKeys(state.origins, setOf<NodeId>([node]))),
+  )
 }
 
-/** spec/cluster/fence-history.mu:66 */
+/** spec/cluster/fence-history.mu:64 */
+function onFencingOver(x: FenceHistoryWork, { node, action, done: done2, succeeded }: FencingOver): void {
+  const { state } = x
+  if (!x.asked(16, done2)) return x.refuse(16) // the next member tries
+  if (x.asked(17, has(succeeded, selfReset))) {
+    record(x, node, 'reboot', get(state.attempted, node), 'ByWatchdog', true)
+  } else {
+    record(x, node, action, get(action === 'on' ? state.unfencingOrigins : state.attempted, node), 'ByDevice', true)
+  }
+}
+
+/** spec/cluster/fence-history.mu:72 */
+function onFencingFailed(x: FenceHistoryWork, { node, action, fencers }: FencingFailed): void {
+  const { self, state } = x
+  if (x.asked(18, itemAt(fencers, 0, '73:8') === self)) {
+    record(x, node, action, get(action === 'on' ? state.unfencingOrigins : state.origins, node), 'ByDevice', false)
+  }
+  state.origins = x.wrote(19, dropKeys(state.origins, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/fence-history.mu:78 */
 function onObey(x: FenceHistoryWork, { order, from: from2 }: Obey): void {
   const { self } = x
   // the request is not a fencing confirmation made on this node
-  if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14)
+  if (!x.asked(20, order.kind === 'ConfirmFenced')) return x.refuse(20)
   if (order.kind === 'ConfirmFenced') {
     const { node } = order
     // the request is not a fencing confirmation made on this node
-    if (!x.asked(15, from2 === self)) return x.refuse(15)
+    if (!x.asked(21, from2 === self)) return x.refuse(21)
     record(x, node, 'off', self, 'ByOperator', true)
   } else {}
 }
 
 /**
  * The event is added locally at once, because the multicast may be lost in a membership change.
- * (spec/cluster/fence-history.mu:88)
+ * (spec/cluster/fence-history.mu:100)
  */
 function onEventDated(x: FenceHistoryWork, { event }: EventDated): void {
   mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
   x.emit(Announce$({ kind: 'Announce', word: FencingEnded$({ kind: 'FencingEnded', event }) }))
 }
 
-/** spec/cluster/fence-history.mu:93 */
+/** spec/cluster/fence-history.mu:105 */
 function onAnnounced(x: FenceHistoryWork, { word: msg }: Announced): void {
   const { state } = x
   if (msg.kind === 'KnowsFencings') {
@@ -270,9 +297,13 @@ function onAnnounced(x: FenceHistoryWork, { word: msg }: Announced): void {
   } else if (msg.kind === 'FencingEnded') {
     const { event } = msg
     mergeOfFenceHistory(x, setOf<FenceEvent>([event]))
-    if (!x.asked(16, event.action !== 'on')) return x.refuse(16) // operators do not request unfencing
-    if (x.asked(17, event.done)) {
-      state.origins = x.wrote(18, dropKeys(state.origins, setOf<NodeId>([event.target])))
+    state.unfencingOrigins = x.wrote(22, dropKeys(state.unfencingOrigins, setOf<NodeId>([event.target])))
+    if (x.asked(23, get(state.awaited, event.target) === 'on')) {
+      conclude(x, event.target, event.action !== 'on' ? 'Interrupted' : event.done ? 'AsOrdered' : 'AllFailed')
+    }
+    if (!x.asked(24, event.action !== 'on')) return x.refuse(24) // an unfencing answers no request to fence
+    if (x.asked(25, event.done)) {
+      state.origins = x.wrote(26, dropKeys(state.origins, setOf<NodeId>([event.target])))
     }
     const undone = event.action === 'reboot' && get(state.awaited, event.target) === 'off'
     conclude(x, event.target, !event.done ? 'AllFailed' : undone ? 'Rebooted' : 'AsOrdered')
@@ -281,7 +312,7 @@ function onAnnounced(x: FenceHistoryWork, { word: msg }: Announced): void {
   }
 }
 
-/** spec/cluster/fence-history.mu:72 */
+/** spec/cluster/fence-history.mu:84 */
 function record(
   x: FenceHistoryWork,
   target: NodeId,
@@ -292,8 +323,8 @@ function record(
 ): void {
   const { self, state } = x
   const number2 = int(
-    max(concat(List.of<number>(0), new List<number>(state.events.items.map(e => e.number))), '73:18') + 1,
-    '73:18',
+    max(concat(List.of<number>(0), new List<number>(state.events.items.map(e => e.number))), '85:18') + 1,
+    '85:18',
   )
   x.emit(DateEvent$({
     kind: 'DateEvent',
@@ -301,14 +332,14 @@ function record(
   }))
 }
 
-/** spec/cluster/fence-history.mu:107 */
+/** spec/cluster/fence-history.mu:126 */
 function mergeOfFenceHistory(x: FenceHistoryWork, more: SortedSet<FenceEvent>): void {
   const { config, state } = x
   if (!x.asked(0, !subset(more, state.events))) return // nothing is new
   state.events = x.wrote(1, retained(union(state.events, more), config.most))
 }
 
-/** Answers the local operator, if one is waiting. (spec/cluster/fence-history.mu:112) */
+/** Answers the local operator, if one is waiting. (spec/cluster/fence-history.mu:131) */
 function conclude(x: FenceHistoryWork, node: NodeId, outcome: FenceOutcome): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.awaited), node))) return // no operator on this node waits for the result
@@ -327,25 +358,33 @@ const settings: Settings<FenceHistoryConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 108, column: 10, text: 'not more subset events', reason: 'nothing is new' },
-  /* 1 */ { kind: 'assign', file, line: 109, column: 5, text: 'events := retained(events + more, config.most)', field: 'events' },
-  /* 2 */ { kind: 'when', file, line: 113, column: 10, text: 'node in keys(awaited)', reason: 'no operator on this node waits for the result' },
-  /* 3 */ { kind: 'assign', file, line: 114, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
-  /* 4 */ { kind: 'assign', file, line: 41, column: 5, text: 'origins := origins - members', field: 'origins' },
-  /* 5 */ { kind: 'if', file, line: 45, column: 8, text: 'events != {}' },
-  /* 6 */ { kind: 'assign', file, line: 49, column: 5, text: 'origins[node] := origin', field: 'origins' },
-  /* 7 */ { kind: 'if', file, line: 50, column: 8, text: 'origin == self' },
-  /* 8 */ { kind: 'assign', file, line: 50, column: 25, text: 'awaited[node] := request.action', field: 'awaited' },
-  /* 9 */ { kind: 'assign', file, line: 52, column: 28, text: 'attempted := attempted - { node } + origins & { node }', field: 'attempted' },
-  /* 10 */ { kind: 'when', file, line: 55, column: 10, text: 'done', reason: 'the next member tries' },
-  /* 11 */ { kind: 'if', file, line: 56, column: 8, text: 'selfReset in succeeded' },
-  /* 12 */ { kind: 'if', file, line: 63, column: 8, text: 'fencers[0] == self' },
-  /* 13 */ { kind: 'assign', file, line: 64, column: 5, text: 'origins := origins - { node }', field: 'origins' },
-  /* 14 */ { kind: 'when', file, line: 67, column: 10, text: 'order is ConfirmFenced(node) and from == self', reason: 'the request is not a fencing confirmation made on this node' },
-  /* 15 */ { kind: 'when', file, line: 67, column: 43, text: 'from == self', reason: 'the request is not a fencing confirmation made on this node' },
-  /* 16 */ { kind: 'when', file, line: 98, column: 14, text: 'event.action != "on"', reason: 'operators do not request unfencing' },
-  /* 17 */ { kind: 'if', file, line: 99, column: 12, text: 'event.done' },
-  /* 18 */ { kind: 'assign', file, line: 99, column: 25, text: 'origins := origins - { event.target }', field: 'origins' },
+  /* 0 */ { kind: 'when', file, line: 127, column: 10, text: 'not more subset events', reason: 'nothing is new' },
+  /* 1 */ { kind: 'assign', file, line: 128, column: 5, text: 'events := retained(events + more, config.most)', field: 'events' },
+  /* 2 */ { kind: 'when', file, line: 132, column: 10, text: 'node in keys(awaited)', reason: 'no operator on this node waits for the result' },
+  /* 3 */ { kind: 'assign', file, line: 133, column: 5, text: 'awaited := awaited - { node }', field: 'awaited' },
+  /* 4 */ { kind: 'assign', file, line: 44, column: 5, text: 'origins := origins - members', field: 'origins' },
+  /* 5 */ { kind: 'assign', file, line: 45, column: 5, text: 'unfencingOrigins := {}', field: 'unfencingOrigins' },
+  /* 6 */ { kind: 'if', file, line: 47, column: 10, text: 'node in members or action == "on"' },
+  /* 7 */ { kind: 'assign', file, line: 51, column: 5, text: 'unfencingOrigins := unfencingOrigins - { node }', field: 'unfencingOrigins' },
+  /* 8 */ { kind: 'if', file, line: 52, column: 8, text: 'get(awaited, node) == Some("on")' },
+  /* 9 */ { kind: 'if', file, line: 55, column: 8, text: 'events != {}' },
+  /* 10 */ { kind: 'if', file, line: 59, column: 8, text: 'request.action == "on"' },
+  /* 11 */ { kind: 'assign', file, line: 59, column: 33, text: 'unfencingOrigins[node] := origin', field: 'unfencingOrigins' },
+  /* 12 */ { kind: 'assign', file, line: 59, column: 75, text: 'origins[node] := origin', field: 'origins' },
+  /* 13 */ { kind: 'if', file, line: 60, column: 8, text: 'origin == self' },
+  /* 14 */ { kind: 'assign', file, line: 60, column: 25, text: 'awaited[node] := request.action', field: 'awaited' },
+  /* 15 */ { kind: 'assign', file, line: 62, column: 28, text: 'attempted := attempted - { node } + origins & { node }', field: 'attempted' },
+  /* 16 */ { kind: 'when', file, line: 65, column: 10, text: 'done', reason: 'the next member tries' },
+  /* 17 */ { kind: 'if', file, line: 66, column: 8, text: 'selfReset in succeeded' },
+  /* 18 */ { kind: 'if', file, line: 73, column: 8, text: 'fencers[0] == self' },
+  /* 19 */ { kind: 'assign', file, line: 76, column: 5, text: 'origins := origins - { node }', field: 'origins' },
+  /* 20 */ { kind: 'when', file, line: 79, column: 10, text: 'order is ConfirmFenced(node) and from == self', reason: 'the request is not a fencing confirmation made on this node' },
+  /* 21 */ { kind: 'when', file, line: 79, column: 43, text: 'from == self', reason: 'the request is not a fencing confirmation made on this node' },
+  /* 22 */ { kind: 'assign', file, line: 110, column: 9, text: 'unfencingOrigins := unfencingOrigins - { event.target }', field: 'unfencingOrigins' },
+  /* 23 */ { kind: 'if', file, line: 111, column: 12, text: 'get(awaited, event.target) == Some("on")' },
+  /* 24 */ { kind: 'when', file, line: 117, column: 14, text: 'event.action != "on"', reason: 'an unfencing answers no request to fence' },
+  /* 25 */ { kind: 'if', file, line: 118, column: 12, text: 'event.done' },
+  /* 26 */ { kind: 'assign', file, line: 118, column: 25, text: 'origins := origins - { event.target }', field: 'origins' },
 ]
 
 const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
@@ -353,6 +392,7 @@ const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
     { name: 'events', shape: { kind: 'set', of: FenceEventShape }, durable: false },
     { name: 'origins', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
     { name: 'attempted', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
+    { name: 'unfencingOrigins', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
     { name: 'awaited', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'text' } }, durable: false },
   ],
   fresh,
@@ -360,16 +400,25 @@ const rules: Rules<FenceHistoryConfig, FenceHistoryState> = {
   draft: (before, write) => produce<FenceHistoryState, Open<FenceHistoryState>>(before, write),
 }
 
-/** spec/cluster/fence-history.mu:24 */
+/** spec/cluster/fence-history.mu:25 */
 export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
-  hears: Regular | SyncDone | FencingOrdered | Survey | FencingOver | FencingFailed | Obey | EventDated | Announced,
+  hears: Regular
+    | UnfencingOverruled
+    | SyncDone
+    | FencingOrdered
+    | Survey
+    | FencingOver
+    | FencingFailed
+    | Obey
+    | EventDated
+    | Announced,
   emits: DateEvent | FenceAnswer | Announce,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'f299c9811544d117e4005901e4656ba749b09f6d89f440dc5b8c894537f741bc',
+  hash: '89b4cbc30a0a762f089015c5c75c0e2495c5f61af340d3b2856b9ea90774b794',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -377,6 +426,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   receives: [],
   hears: [
     RegularShape,
+    UnfencingOverruledShape,
     SyncDoneShape,
     FencingOrderedShape,
     SurveyShape,

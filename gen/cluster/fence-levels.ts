@@ -3,9 +3,12 @@
 import {
   among,
   concat,
+  emptyMap,
   emptySet,
   first,
+  get,
   has,
+  includes,
   indices,
   keysOf,
   size,
@@ -15,7 +18,7 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { type Spot, type Work_, stopped } from '../policy/state.ts'
 
@@ -31,7 +34,11 @@ const { itemAt, sum, valueAt } = partialOps(file)
  * - `listed`: whether `pcmk_host_list` or `pcmk_host_map` names the target; `None` if neither is set.
  * - `actions`: the actions in the agent's metadata; `None` if the metadata call did not complete.
  * - `elsewhere`: its `plug` or `port` parameter (or the one named by `pcmk_host_argument`) names a node other than the target.
- * - `unfences`: it provides unfencing. (spec/cluster/fence-levels.mu:13)
+ * - `unfences`: it provides unfencing.
+ * - `automatic`: the metadata marks `on` as `automatic`, as that of a storage switch does.
+ * - `onTarget`: the actions that the metadata marks as `on_target`.
+ * - `remapped`: the values of `pcmk_ACTION_action`, by action.
+ * - `onTimeout`: `pcmk_on_timeout`, in milliseconds. (spec/cluster/fence-levels.mu:17)
  */
 export type Device = Rec & {
   readonly name: string
@@ -40,11 +47,15 @@ export type Device = Rec & {
   readonly actions: SortedSet<string> | null
   readonly elsewhere: boolean
   readonly unfences: boolean
+  readonly automatic: boolean
+  readonly onTarget: SortedSet<string> | null
+  readonly remapped: SortedMap<string, string> | null
+  readonly onTimeout: number | null
 }
 
 /**
  * A `fencing-level` whose `selector` matches the target. `byName`: it matches by the node's exact name.
- * (spec/cluster/fence-levels.mu:16)
+ * (spec/cluster/fence-levels.mu:31)
  */
 export type Level = Rec & {
   readonly index: number
@@ -53,12 +64,12 @@ export type Level = Rec & {
   readonly devices: List<string>
 }
 
-/** spec/cluster/fence-levels.mu:17 */
+/** spec/cluster/fence-levels.mu:32 */
 export type Topology = Rec & { readonly levels: List<Level>; readonly devices: List<Device> }
 
 /**
  * One call of a fence agent. A level fails as soon as a `required` call fails. `list` and `status` succeed if the device knows the
- * target. (spec/cluster/fence-levels.mu:21)
+ * target. (spec/cluster/fence-levels.mu:36)
  */
 export type Call = Rec & { readonly device: string; readonly action: string; readonly required: boolean }
 
@@ -73,6 +84,10 @@ export const DeviceShape: RecordShape = {
     { name: 'actions', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'text' } } } },
     { name: 'elsewhere', shape: { kind: 'bool' } },
     { name: 'unfences', shape: { kind: 'bool' } },
+    { name: 'automatic', shape: { kind: 'bool' } },
+    { name: 'onTarget', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'text' } } } },
+    { name: 'remapped', shape: { kind: 'option', of: { kind: 'map', key: { kind: 'text' }, of: { kind: 'text' } } } },
+    { name: 'onTimeout', shape: { kind: 'option', of: { kind: 'int' } } },
   ],
 }
 
@@ -113,33 +128,33 @@ const Call$ = maker<Call>('device', 'action', 'required')
 
 /**
  * The hosts that may use a device. It need not be started, but it must not be disabled, and location constraints must allow the host.
- * (spec/cluster/fence-levels.mu:24)
+ * (spec/cluster/fence-levels.mu:39)
  */
 export function usersOf(work: Work_, name2: string): SortedSet<number> {
   const r = first(
-    new List<number>(indices(work.resources).items.filter(i => itemAt(work.resources, i, '25:59').name === name2)),
+    new List<number>(indices(work.resources).items.filter(i => itemAt(work.resources, i, '40:59').name === name2)),
   ) ??
     0
-  if (itemAt(work.resources, r, '26:6').target === stopped) {
+  if (itemAt(work.resources, r, '41:6').target === stopped) {
     return emptySet<number>()
   }
   const locations = new List<Spot>(
     work.locations.items.filter(
       l => has(
-        lineage(work.cib, itemAt(work.resources, r, '30:65').entry),
-        itemAt(work.resources, l.resource, '30:11').entry,
+        lineage(work.cib, itemAt(work.resources, r, '45:65').entry),
+        itemAt(work.resources, l.resource, '45:11').entry,
       )
     ),
   )
   return setOf<number>(
     indices(work.hosts).items.filter(
-      h => (work.options.symmetric || locations.items.some(l2 => itemAt(l2.scores, h, '35:61') !== null)) &&
-        sum(locations.items.map(l3 => itemAt(l3.scores, h, '36:16') ?? 0), '36:11') >= 0
+      h => (work.options.symmetric || locations.items.some(l2 => itemAt(l2.scores, h, '50:61') !== null)) &&
+        sum(locations.items.map(l3 => itemAt(l3.scores, h, '51:16') ?? 0), '51:11') >= 0
     ),
   )
 }
 
-/** The devices that a host may not use. (spec/cluster/fence-levels.mu:41) */
+/** The devices that a host may not use. (spec/cluster/fence-levels.mu:56) */
 export function barredOn(work: Work_, host: number): SortedSet<string> {
   return setOf<string>(
     work.cib.resources.items.filter(e => e.class === 'stonith' && !has(usersOf(work, e.name), host)).map(e => e.name),
@@ -147,8 +162,45 @@ export function barredOn(work: Work_, host: number): SortedSet<string> {
 }
 
 /**
+ * Whether the device only isolates a node, which keeps running. Nothing but unfencing may switch it on again.
+ * (spec/cluster/fence-levels.mu:60)
+ */
+export function isFabric(device: Device): boolean {
+  return device.unfences || device.automatic
+}
+
+/** spec/cluster/fence-levels.mu:62 */
+export function declares(device: Device, action: string): boolean {
+  return has(device.actions ?? emptySet<string>(), action)
+}
+
+/** An agent without metadata may have any action. (spec/cluster/fence-levels.mu:64) */
+export function maySupport(device: Device, action: string): boolean {
+  return size(device.actions ?? emptySet<string>()) === 0 || declares(device, action)
+}
+
+/**
+ * Whether only the target itself may make this call. An agent that cannot reboot gets `off` instead.
+ * (spec/cluster/fence-levels.mu:67)
+ */
+export function needsTarget(device: Device, action: string): boolean {
+  const restricted = device.onTarget ?? emptySet<string>()
+  const switchesOff = action === 'poweroff' || action === 'reboot' && !maySupport(device, action)
+  return action !== 'list' && action !== 'status' && has(restricted, action) || switchesOff && has(restricted, 'off')
+}
+
+/**
+ * Whether a reboot through several devices ends with `on` for this one. Without metadata it may be a fabric device, and stays off.
+ * (spec/cluster/fence-levels.mu:74)
+ */
+export function isRestored(device: Device): boolean {
+  const remapped = device.remapped ?? emptyMap<string, string>()
+  return declares(device, 'on') && !isFabric(device) && !needsTarget(device, 'on') && get(remapped, 'reboot') !== 'off'
+}
+
+/**
  * The device's `pcmk_host_check`, with Pacemaker's default. An agent without metadata is assumed to support `list`.
- * (spec/cluster/fence-levels.mu:45)
+ * (spec/cluster/fence-levels.mu:84)
  */
 export function checkOf(device: Device): string {
   const actions = device.actions ?? setOf<string>(['list'])
@@ -160,7 +212,7 @@ export function checkOf(device: Device): string {
 
 /**
  * Whether the device may be able to fence the target, as far as is known without calling it.
- * (spec/cluster/fence-levels.mu:56)
+ * (spec/cluster/fence-levels.mu:95)
  */
 export function mayReach(device: Device): boolean {
   return checkOf(device) === 'static-list'
@@ -170,7 +222,7 @@ export function mayReach(device: Device): boolean {
 
 /**
  * The calls that ask the devices of a level whether they can fence the target.
- * (spec/cluster/fence-levels.mu:61)
+ * (spec/cluster/fence-levels.mu:100)
  */
 export function queriesOf(level: List<Device>): List<Call> {
   return new List<Call>(
@@ -181,29 +233,62 @@ export function queriesOf(level: List<Device>): List<Call> {
 }
 
 /**
- * The usable levels, lowest first. Without a topology, each device is its own level. Unfencing uses all devices that provide it.
- * (spec/cluster/fence-levels.mu:69)
+ * Whether a device that has never answered `list` is asked for the target's `status` instead.
+ * (spec/cluster/fence-levels.mu:108)
+ */
+export function fallsBackOnStatus(device: Device): boolean {
+  return device.check === null && maySupport(device, 'status')
+}
+
+/** spec/cluster/fence-levels.mu:110 */
+export function ableTo(topology: Topology, action: string): List<Device> {
+  return new List<Device>(topology.devices.items.filter(d => mayReach(d) && (action !== 'on' || maySupport(d, 'on'))))
+}
+
+/** The devices that have to unfence the target. (spec/cluster/fence-levels.mu:114) */
+export function unfencersOf(topology: Topology): List<Device> {
+  return new List<Device>(ableTo(topology, 'on').items.filter(d => isFabric(d)))
+}
+
+/**
+ * The usable levels, lowest first. A running node needs no power, so its unfencing uses only the fabric devices, if there are any.
+ * (spec/cluster/fence-levels.mu:117)
  */
 export function levelsOf(topology: Topology, action: string): List<List<Device>> {
-  const able = new List<Device>(topology.devices.items.filter(d => mayReach(d)))
-  const unfencers = new List<Device>(able.items.filter(d2 => d2.unfences))
-  if (action === 'on' && size(unfencers) !== 0) {
-    return List.of<List<Device>>(unfencers)
-  }
+  return action === 'on' && size(unfencersOf(topology)) !== 0
+    ? List.of<List<Device>>(unfencersOf(topology))
+    : configuredLevels(topology, action)
+}
+
+/**
+ * The levels for an operator's unfencing, which also restores the power: each is followed by the remaining fabric devices.
+ * (spec/cluster/fence-levels.mu:121)
+ */
+export function restoringLevelsOf(topology: Topology): List<List<Device>> {
+  return new List<List<Device>>(
+    configuredLevels(topology, 'on').items.map(
+      l => concat(l, new List<Device>(unfencersOf(topology).items.filter(d => !includes(l, d))))
+    ),
+  )
+}
+
+/** Without a topology, each device is its own level. (spec/cluster/fence-levels.mu:125) */
+export function configuredLevels(topology: Topology, action: string): List<List<Device>> {
+  const able = ableTo(topology, action)
   if (size(topology.levels) === 0) {
-    return new List<List<Device>>(able.items.map(d3 => List.of<Device>(d3)))
+    return new List<List<Device>>(able.items.map(d => List.of<Device>(d)))
   }
-  const named = mapOf<string, Device>(able.items.map(d4 => [d4.name, d4] as const))
+  const named = mapOf<string, Device>(able.items.map(d2 => [d2.name, d2] as const))
   return new List<List<Device>>(
     applicable(topology.levels).items.filter(l => size(l) !== 0 && subset(toSet(l), keysOf(named))).map(
-      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '76:6')))
+      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '130:6')))
     ),
   )
 }
 
 /**
  * Levels with different selectors are not combined. Those that name the node are used, or else those of the first matching selector.
- * (spec/cluster/fence-levels.mu:83)
+ * (spec/cluster/fence-levels.mu:137)
  */
 export function applicable(levels: List<Level>): List<List<string>> {
   const selector = first(
@@ -220,7 +305,7 @@ export function applicable(levels: List<Level>): List<List<string>> {
 /**
  * The calls of one level. A reboot with several devices becomes off on all, then on, because a node with two power supplies would
  * survive their reboots in turn. The node counts as fenced even if it is not switched on again.
- * (spec/cluster/fence-levels.mu:90)
+ * (spec/cluster/fence-levels.mu:144)
  */
 export function callsOf(level: List<Device>, action: string): List<Call> {
   if (action !== 'reboot' || size(level) === 1) {
@@ -230,7 +315,7 @@ export function callsOf(level: List<Device>, action: string): List<Call> {
   return concat(
     off,
     new List<Call>(
-      level.items.filter(d3 => !d3.unfences).map(d3 => Call$({ device: d3.name, action: 'on', required: false })),
+      level.items.filter(d3 => isRestored(d3)).map(d3 => Call$({ device: d3.name, action: 'on', required: false })),
     ),
   )
 }

@@ -5,14 +5,17 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
+  concat,
   drop,
   dropKeys,
   emptyMap,
   emptySet,
   get,
   has,
+  keepKeys,
   keysOf,
   merge,
+  only,
   pairs,
   put,
   size,
@@ -35,20 +38,38 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { consentLasts } from '../cluster/fence-devices.ts'
+import { alsoAnswers } from '../cluster/fence-events.ts'
 import { type Call, CallShape } from '../cluster/fence-levels.ts'
 import {
+  type FencedBy,
+  FencedByShape,
   type FencingOver,
   FencingOverShape,
   type FencingWanted,
   FencingWantedShape,
   type FencingWithdrawn,
   FencingWithdrawnShape,
+  type NotSwitchingOff,
+  NotSwitchingOffShape,
+  type QuerySwitchingOff,
+  QuerySwitchingOffShape,
   type Reappeared,
   ReappearedShape,
   type Rejoined,
   RejoinedShape,
   type Request,
   RequestShape,
+  type SwitchOn,
+  type SwitchOnDecided,
+  SwitchOnDecidedShape,
+  type SwitchOnFinished,
+  SwitchOnFinishedShape,
+  SwitchOnShape,
+  type SwitchOnWanted,
+  SwitchOnWantedShape,
+  type SwitchingOn,
+  SwitchingOnShape,
 } from '../cluster/fencer.ts'
 import {
   type Announce,
@@ -60,7 +81,12 @@ import {
   FencingNeededShape,
   type FencingOrdered,
   FencingOrderedShape,
+  type ProtocolAgreed,
+  ProtocolAgreedShape,
+  type Serving,
+  ServingShape,
 } from '../cluster/messages.ts'
+import { protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../totem/types.ts'
 
 /**
@@ -75,11 +101,11 @@ import { type Regular, RegularShape, type Ring, RingShape } from '../totem/types
  */
 
 const file = 'spec/cluster/fence-scheduler.mu'
-const { itemAt, valueAt } = partialOps(file)
+const { delay, div, int, itemAt, valueAt } = partialOps(file)
 
 /**
  * Every member has tried and failed. `retry` is the pause before the next round, or 0 if only an operator requested the fencing.
- * (spec/cluster/fence-scheduler.mu:16)
+ * (spec/cluster/fence-scheduler.mu:18)
  */
 export type FencingFailed = Rec & {
   readonly kind: 'FencingFailed'
@@ -90,15 +116,44 @@ export type FencingFailed = Rec & {
 }
 
 /**
+ * An operator's request to unfence the node is dropped, because the node has to be fenced.
+ * (spec/cluster/fence-scheduler.mu:21)
+ */
+export type UnfencingOverruled = Rec & { readonly kind: 'UnfencingOverruled'; readonly node: NodeId }
+
+/**
+ * To the runtime: the next call of `on` for this node has to start within `consentLasts` from now.
+ * (spec/cluster/fence-scheduler.mu:23)
+ */
+export type ConsentAsked = Rec & { readonly kind: 'ConsentAsked'; readonly node: NodeId }
+
+/**
+ * For monitors: this node takes a call from an earlier ring to have ended.
+ * (spec/cluster/fence-scheduler.mu:25)
+ */
+export type SwitchOnTimedOut = Rec & { readonly kind: 'SwitchOnTimedOut'; readonly call: SwitchOn }
+
+/**
+ * A call of `on` that waits for the consent of the `awaited` members, or for a ring if there are none (see `fencer/consent`).
+ * (spec/cluster/fence-scheduler.mu:28)
+ */
+export type Proposal = Rec & {
+  readonly call: SwitchOn
+  readonly deserted: boolean
+  readonly awaited: SortedSet<NodeId>
+}
+
+/**
  * The progress of one fencing. `fencers` lists the members still to try, and the first has its turn. `succeeded` holds the device
- * calls that have succeeded in this round. `failed`: a whole round has failed.
- * (spec/cluster/fence-scheduler.mu:20)
+ * calls that have succeeded in this round. `failed`: a whole round has failed. `tried`: the members that have passed an unfencing on.
+ * (spec/cluster/fence-scheduler.mu:32)
  */
 export type Rotation = Rec & {
   readonly request: Request
   readonly fencers: List<NodeId>
   readonly succeeded: SortedSet<Call>
   readonly failed: boolean
+  readonly tried: SortedSet<NodeId> | null
 }
 
 export const FencingFailedShape: RecordShape = {
@@ -113,6 +168,38 @@ export const FencingFailedShape: RecordShape = {
   ],
 }
 
+export const UnfencingOverruledShape: RecordShape = {
+  kind: 'record',
+  name: 'UnfencingOverruled',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const ConsentAskedShape: RecordShape = {
+  kind: 'record',
+  name: 'ConsentAsked',
+  tag: true,
+  fields: [{ name: 'node', shape: { kind: 'node' } }],
+}
+
+export const SwitchOnTimedOutShape: RecordShape = {
+  kind: 'record',
+  name: 'SwitchOnTimedOut',
+  tag: true,
+  fields: [{ name: 'call', shape: SwitchOnShape }],
+}
+
+export const ProposalShape: RecordShape = {
+  kind: 'record',
+  name: 'Proposal',
+  tag: false,
+  fields: [
+    { name: 'call', shape: SwitchOnShape },
+    { name: 'deserted', shape: { kind: 'bool' } },
+    { name: 'awaited', shape: { kind: 'set', of: { kind: 'node' } } },
+  ],
+}
+
 export const RotationShape: RecordShape = {
   kind: 'record',
   name: 'Rotation',
@@ -122,16 +209,31 @@ export const RotationShape: RecordShape = {
     { name: 'fencers', shape: { kind: 'list', of: { kind: 'node' } } },
     { name: 'succeeded', shape: { kind: 'set', of: CallShape } },
     { name: 'failed', shape: { kind: 'bool' } },
+    { name: 'tried', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'node' } } } },
   ],
 }
 
 const retry$ = maker<Retry>('kind', 'node')
-const Unfenced$ = maker<CibWord>('kind', 'node', 'done')
-const Fenced$ = maker<CibWord>('kind', 'node', 'done', 'succeeded')
+const callTimeout$ = maker<CallTimeout>('kind', 'call')
+const SwitchOnTimedOut$ = maker<SwitchOnTimedOut>('kind', 'call')
+const SwitchOnsInFlight$ = maker<CibWord>('kind', 'ring', 'calls')
 const Announce$ = maker<Announce>('kind', 'word')
+const Proposal$ = maker<Proposal>('call', 'deserted', 'awaited')
+const SwitchOnConsent$ = maker<CibWord>('kind', 'ring', 'call')
+const SwitchOnEnded$ = maker<CibWord>('kind', 'node')
+const UnfencingOverruled$ = maker<UnfencingOverruled>('kind', 'node')
+const Fenced$ = maker<CibWord>('kind', 'node', 'done', 'succeeded')
+const UnfencingPassed$ = maker<CibWord>('kind', 'ring', 'node', 'succeeded')
+const Unfenced$ = maker<CibWord>('kind', 'node', 'done')
+const FencedBy$ = maker<FencedBy>('kind', 'fencer', 'node', 'succeeded')
 const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
+const SwitchingOn$ = maker<SwitchingOn>('kind', 'nodes')
+const ConsentAsked$ = maker<ConsentAsked>('kind', 'node')
+const SwitchOnProposed$ = maker<CibWord>('kind', 'ring', 'call')
+const SwitchOnDecided$ = maker<SwitchOnDecided>('kind', 'node', 'allowed')
+const QuerySwitchingOff$ = maker<QuerySwitchingOff>('kind', 'proposal')
 const FencingWithdrawn$ = maker<FencingWithdrawn>('kind', 'node')
-const Rotation$ = maker<Rotation>('request', 'fencers', 'succeeded', 'failed')
+const Rotation$ = maker<Rotation>('request', 'fencers', 'succeeded', 'failed', 'tried')
 const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
 const FencingFailed$ = maker<FencingFailed>('kind', 'node', 'action', 'fencers', 'retry')
 
@@ -159,6 +261,18 @@ export interface FenceSchedulerState {
   readonly rebooters: SortedMap<NodeId, NodeId>
   /** The targets that this node has fenced on this ring, until that result is delivered. */
   readonly undelivered: SortedSet<NodeId>
+  /** The version of the controllers' protocol that the ring uses. */
+  readonly fencingProtocol: number
+  /** Whether this ring has quorum, once all members have reported. */
+  readonly ringQuorate: boolean | null
+  /** This node's open proposals, by target. */
+  readonly proposals: SortedMap<NodeId, Proposal>
+  /** For each target for which this daemon has ever proposed a call, whether that attempt continues. */
+  readonly proposed: SortedMap<NodeId, boolean>
+  /** The calls that were proposed on this ring, until their fencer has finished. All members have the same. */
+  readonly currentCalls: SortedSet<SwitchOn>
+  /** The calls from earlier rings that may still be in flight. */
+  readonly inheritedCalls: SortedSet<SwitchOn>
   readonly armed: SortedSet<Named>
 }
 
@@ -168,6 +282,9 @@ type FenceSchedulerWork = Work<FenceSchedulerConfig, FenceSchedulerState>
 
 type Retry = Rec & { readonly kind: 'retry'; readonly node: NodeId }
 const retry = (node: NodeId): Retry => retry$({ kind: 'retry', node })
+
+type CallTimeout = Rec & { readonly kind: 'callTimeout'; readonly call: SwitchOn }
+const callTimeout = (call: SwitchOn): CallTimeout => callTimeout$({ kind: 'callTimeout', call })
 
 /** The state before `start`. */
 function fresh(): FenceSchedulerState {
@@ -180,6 +297,12 @@ function fresh(): FenceSchedulerState {
     rotations: emptyMap<NodeId, Rotation>(),
     rebooters: emptyMap<NodeId, NodeId>(),
     undelivered: emptySet<NodeId>(),
+    fencingProtocol: protocolVersion,
+    ringQuorate: null,
+    proposals: emptyMap<NodeId, Proposal>(),
+    proposed: emptyMap<NodeId, boolean>(),
+    currentCalls: emptySet<SwitchOn>(),
+    inheritedCalls: emptySet<SwitchOn>(),
     armed: emptySet(),
   }
 }
@@ -195,6 +318,12 @@ function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
     rotations: state.rotations,
     rebooters: state.rebooters,
     undelivered: state.undelivered,
+    fencingProtocol: state.fencingProtocol,
+    ringQuorate: state.ringQuorate,
+    proposals: state.proposals,
+    proposed: state.proposed,
+    currentCalls: state.currentCalls,
+    inheritedCalls: state.inheritedCalls,
     armed: state.armed,
   }
 }
@@ -203,6 +332,12 @@ function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
 function react(name: string): Reaction<FenceSchedulerWork> {
   return match<string, Reaction<FenceSchedulerWork>>(name)
     .with('start', () => () => {})
+    .with('callTimeout', () => (x, { body }) => onCallTimeout(x, body as CallTimeout))
+    .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
+    .with('Serving', () => (x, { body }) => onServing(x, body as Serving))
+    .with('SwitchOnWanted', () => (x, { body }) => onSwitchOnWanted(x, body as SwitchOnWanted))
+    .with('NotSwitchingOff', () => (x, { body }) => onNotSwitchingOff(x, body as NotSwitchingOff))
+    .with('SwitchOnFinished', () => (x, { body }) => onSwitchOnFinished(x, body as SwitchOnFinished))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('FencingNeeded', () => (x, { body }) => onFencingNeeded(x, body as FencingNeeded))
     .with('FencingOrdered', () => (x, { body }) => onFencingOrdered(x, body as FencingOrdered))
@@ -213,73 +348,175 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fence-scheduler.mu:47 */
+/** spec/cluster/fencer/consent.mu:45 */
+function onCallTimeout(x: FenceSchedulerWork, { call }: CallTimeout): void {
+  const { state } = x
+  state.inheritedCalls = x.wrote(38, without(state.inheritedCalls, setOf<SwitchOn>([call])))
+  x.emit(SwitchOnTimedOut$({ kind: 'SwitchOnTimedOut', call }))
+  publishCalls(x)
+}
+
+/**
+ * This precedes the node's status report, and thus any fencing on the new ring.
+ * (spec/cluster/fencer/consent.mu:55)
+ */
+function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): void {
+  const { state } = x
+  state.fencingProtocol = x.wrote(39, protocol)
+  if (!x.asked(40, state.formed !== null)) return x.refuse(40) // there is nothing to pass on
+  const ring = state.formed
+  if (ring !== null) {
+    // there is nothing to pass on
+    if (!x.asked(41, coordinates(x) && size(state.inheritedCalls) !== 0)) return x.refuse(41)
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: SwitchOnsInFlight$({ kind: 'SwitchOnsInFlight', ring, calls: state.inheritedCalls }),
+    }))
+  } else {}
+}
+
+/** spec/cluster/fencer/consent.mu:60 */
+function onServing(x: FenceSchedulerWork, { quorate }: Serving): void {
+  const { state } = x
+  state.ringQuorate = x.wrote(42, quorate)
+  for (const [node, proposal] of pairs(state.proposals)) {
+    if (x.asked(43, size(proposal.awaited) === 0)) {
+      propose(x, node)
+    }
+  }
+}
+
+/** spec/cluster/fencer/consent.mu:67 */
+function onSwitchOnWanted(x: FenceSchedulerWork, { proposal, deserted }: SwitchOnWanted): void {
+  const { state } = x
+  const key = proposal.node
+  state.proposals = x.wrote(
+    44,
+    put(state.proposals, key, Proposal$({ call: proposal, deserted, awaited: emptySet<NodeId>() })),
+  )
+  propose(x, proposal.node)
+}
+
+/** spec/cluster/fencer/consent.mu:89 */
+function onNotSwitchingOff(x: FenceSchedulerWork, { proposal }: NotSwitchingOff): void {
+  const { state } = x
+  const ring = state.formed
+  if (ring !== null) {
+    x.emit(Announce$({ kind: 'Announce', word: SwitchOnConsent$({ kind: 'SwitchOnConsent', ring, call: proposal }) }))
+  } else {}
+}
+
+/** spec/cluster/fencer/consent.mu:92 */
+function onSwitchOnFinished(x: FenceSchedulerWork, { node }: SwitchOnFinished): void {
+  const { state } = x
+  if (!x.asked(45, has(state.proposed, node))) return x.refuse(45) // no member knows of a call
+  state.proposed = x.wrote(46, put(state.proposed, node, false))
+  if (x.asked(47, coordinates(x))) {
+    x.emit(Announce$({ kind: 'Announce', word: SwitchOnEnded$({ kind: 'SwitchOnEnded', node }) }))
+  }
+}
+
+/** spec/cluster/fence-scheduler.mu:65 */
 function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
-  state.formed = x.wrote(14, ring)
+  suspendConsent(x, members)
+  state.formed = x.wrote(48, ring)
   for (const node of keysOf(state.rotations).items) {
     x.cancel(retry(node))
   }
-  state.needed = x.wrote(15, emptyMap<NodeId, Request>())
-  state.ordered = x.wrote(16, emptyMap<NodeId, Request>())
-  state.rotations = x.wrote(17, emptyMap<NodeId, Rotation>())
-  state.rebooters = x.wrote(18, emptyMap<NodeId, NodeId>())
-  state.undelivered = x.wrote(19, emptySet<NodeId>())
-  state.joined = x.wrote(20, members)
+  state.needed = x.wrote(49, emptyMap<NodeId, Request>())
+  state.ordered = x.wrote(50, emptyMap<NodeId, Request>())
+  state.rotations = x.wrote(51, emptyMap<NodeId, Rotation>())
+  state.rebooters = x.wrote(52, emptyMap<NodeId, NodeId>())
+  state.undelivered = x.wrote(53, emptySet<NodeId>())
+  state.joined = x.wrote(54, members)
 }
 
-/** spec/cluster/fence-scheduler.mu:64 */
+/** spec/cluster/fence-scheduler.mu:83 */
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
-  state.needed = x.wrote(21, requests)
+  state.needed = x.wrote(55, requests)
   reconcile(x)
 }
 
-/** spec/cluster/fence-scheduler.mu:68 */
+/** A request joins an open one whose result also answers it. (spec/cluster/fence-scheduler.mu:88) */
 function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrdered): void {
   const { state } = x
-  state.ordered = x.wrote(22, put(state.ordered, node, request))
+  const open = get(state.ordered, node)
+  matched: {
+    if (open !== null) {
+      if (x.asked(56, coordinates(x) && open.action !== 'on')) {
+        if (x.asked(57, request.action === 'on')) {
+          x.emit(UnfencingOverruled$({ kind: 'UnfencingOverruled', node }))
+        }
+        // the open request stands
+        if (!x.asked(58, request.action !== 'on' && !alsoAnswers(open.action, request.action))) return x.refuse(58)
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+  state.ordered = x.wrote(59, put(state.ordered, node, request))
   reconcile(x)
 }
 
 /**
  * A satellite's return ends an operator's request, as a new ring does for a member. Otherwise a satellite that boots faster than its
- * device answers would be rebooted for ever. (spec/cluster/fence-scheduler.mu:74)
+ * device answers would be rebooted for ever. (spec/cluster/fence-scheduler.mu:98)
  */
 function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   const { state } = x
-  if (x.asked(23, has(keysOf(state.ordered), node))) {
+  if (x.asked(60, has(keysOf(state.ordered), node))) {
     endOrder(x, node)
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:113 */
+/** spec/cluster/fence-scheduler.mu:154 */
 function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
   takeTurn(x, node, 0)
 }
 
-/** spec/cluster/fence-scheduler.mu:115 */
+/** spec/cluster/fence-scheduler.mu:156 */
 function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
-  const { state } = x
-  if (x.asked(24, done2 && action !== 'on')) {
-    state.undelivered = x.wrote(25, union(state.undelivered, setOf<NodeId>([node])))
+  const { self, state } = x
+  if (x.asked(61, done2 && action !== 'on')) {
+    state.undelivered = x.wrote(62, union(state.undelivered, setOf<NodeId>([node])))
   }
-  x.emit(Announce$({
-    kind: 'Announce',
-    word: action === 'on'
-      ? Unfenced$({ kind: 'Unfenced', node, done: done2 })
-      : Fenced$({ kind: 'Fenced', node, done: done2, succeeded }),
-  }))
+  if (x.asked(63, action !== 'on')) {
+    x.emit(Announce$({ kind: 'Announce', word: Fenced$({ kind: 'Fenced', node, done: done2, succeeded }) }))
+  } else {
+    const ring = state.formed
+    matched: {
+      if (ring !== null) {
+        if (x.asked(
+          64,
+          !done2 && coordinates(x) && has(state.rotations, node) && size(remaining(x, node, self, succeeded)) !== 0,
+        )) {
+          x.emit(Announce$({
+            kind: 'Announce',
+            word: UnfencingPassed$({ kind: 'UnfencingPassed', ring, node, succeeded }),
+          }))
+          break matched
+        }
+      }
+      {
+        x.emit(Announce$({ kind: 'Announce', word: Unfenced$({ kind: 'Unfenced', node, done: done2 }) }))
+        break matched
+      }
+    }
+  }
 }
 
-/** spec/cluster/fence-scheduler.mu:122 */
+/** spec/cluster/fence-scheduler.mu:171 */
 function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(26, done2 && from2 === self)) {
-        state.undelivered = x.wrote(27, without(state.undelivered, setOf<NodeId>([node])))
+      if (x.asked(65, done2 && from2 === self)) {
+        state.undelivered = x.wrote(66, without(state.undelivered, setOf<NodeId>([node])))
         break matched
       }
     }
@@ -290,138 +527,404 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched2: {
     if (msg.kind === 'Fenced') {
       const { node: node2, done: done3, succeeded } = msg
-      if (x.asked(28, !done3)) {
-        passOn(x, node2, from2, succeeded)
+      if (x.asked(67, done3)) {
+        x.emit(FencedBy$({ kind: 'FencedBy', fencer: from2, node: node2, succeeded }))
         break matched2
+      }
+    }
+    {
+      break matched2
+    }
+  }
+  matched3: {
+    if (msg.kind === 'Fenced') {
+      const { node: node3, done: done4 } = msg
+      if (x.asked(68, !done4 && isUnfencing(x, node3))) {
+        x.ignore('the request was withdrawn')
+        break matched3
       }
     }
     if (msg.kind === 'Fenced') {
-      const { node: node3 } = msg
-      if (x.asked(29, has(keysOf(state.ordered), node3))) {
-        state.needed = x.wrote(30, dropKeys(state.needed, setOf<NodeId>([node3])))
-        endOrder(x, node3)
-        break matched2
+      const { node: node4, done: done5, succeeded: succeeded2 } = msg
+      if (x.asked(69, !done5)) {
+        passOn(x, node4, from2, isUndone(x, node4) ? emptySet<Call>() : succeeded2)
+        break matched3
+      }
+    }
+    if (msg.kind === 'Fenced') {
+      const { node: node5 } = msg
+      if (x.asked(70, has(keysOf(state.ordered), node5))) {
+        state.needed = x.wrote(71, dropKeys(state.needed, setOf<NodeId>([node5])))
+        endOrder(x, node5)
+        break matched3
       }
     }
     if (msg.kind === 'Unfenced') {
-      const { node: node4, done: done4 } = msg
-      if (x.asked(31, !done4)) {
-        passOn(x, node4, from2, emptySet<Call>())
-        break matched2
+      const { node: node6, done: done6 } = msg
+      if (x.asked(72, !done6)) {
+        passOn(x, node6, from2, emptySet<Call>())
+        break matched3
+      }
+    }
+    if (msg.kind === 'Unfenced') {
+      const { node: node7 } = msg
+      if (x.asked(73, has(state.ordered, node7) && isUnfencing(x, node7))) {
+        state.needed = x.wrote(74, dropKeys(state.needed, setOf<NodeId>([node7])))
+        endOrder(x, node7)
+        break matched3
+      }
+    }
+    if (msg.kind === 'UnfencingPassed') {
+      const { ring, node: node8, succeeded: succeeded3 } = msg
+      if (x.asked(75, same(ring, state.formed) && isUnfencing(x, node8))) {
+        state.rotations = x.wrote(
+          76,
+          put(
+            state.rotations,
+            node8,
+            alter(valueAt(state.rotations, node8, '191:9'), {
+              tried: union(
+                valueAt(state.rotations, node8, '191:40').tried ?? emptySet<NodeId>(),
+                setOf<NodeId>([from2]),
+              ),
+            }),
+          ),
+        )
+        passOn(x, node8, from2, succeeded3)
+        break matched3
       }
     }
     if (msg.kind === 'Brings') {
-      const { ring, report } = msg
-      if (x.asked(32, same(ring, state.formed))) {
+      const { ring: ring2, report } = msg
+      if (x.asked(77, same(ring2, state.formed))) {
         x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
-        state.incarnations = x.wrote(33, put(state.incarnations, from2, report.since))
+        state.incarnations = x.wrote(78, put(state.incarnations, from2, report.since))
         state.rebooters = x.wrote(
-          34,
+          79,
           merge(
             state.rebooters,
             mapOf<NodeId, NodeId>(keysOf(report.rebooting).items.map(target => [target, from2] as const)),
           ),
         )
-        break matched2
+        break matched3
       }
     }
     {
-      x.ignore('the message is for another machine')
-      break matched2
+      receiveConsent(x, msg, from2)
+      break matched3
     }
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:77 */
-function endOrder(x: FenceSchedulerWork, node: NodeId): void {
+/** spec/cluster/fencer/consent.mu:31 */
+function suspendConsent(x: FenceSchedulerWork, members: SortedSet<NodeId>): void {
   const { state } = x
-  state.ordered = x.wrote(0, dropKeys(state.ordered, setOf<NodeId>([node])))
-  reconcile(x)
-}
-
-/** Starts and withdraws rotations so that they match the requests. (spec/cluster/fence-scheduler.mu:83) */
-function reconcile(x: FenceSchedulerWork): void {
-  const { state } = x
-  const requests = merge(state.needed, state.ordered)
-  for (const [node, rotation] of pairs(state.rotations)) {
-    if (x.asked(
-      1,
-      !has(keysOf(requests), node) || valueAt(requests, node, '86:40').action !== rotation.request.action,
-    )) {
-      state.rotations = x.wrote(2, dropKeys(state.rotations, setOf<NodeId>([node])))
-      x.cancel(retry(node))
-      x.emit(FencingWithdrawn$({ kind: 'FencingWithdrawn', node }))
-    }
-  }
-  for (const [node2, request] of pairs(requests)) {
-    if (x.asked(3, has(keysOf(state.rotations), node2))) {
-      state.rotations = x.wrote(
+  state.ringQuorate = x.wrote(0, null)
+  inherit(x, state.currentCalls)
+  state.currentCalls = x.wrote(1, emptySet<SwitchOn>())
+  for (const node of keysOf(state.proposals).items) {
+    state.proposals = x.wrote(
+      2,
+      put(
+        state.proposals,
+        node,
+        alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:36:7'), { awaited: emptySet<NodeId>() }),
+      ),
+    )
+    if (x.asked(3, !subset(without(state.joined, setOf<NodeId>([node])), members))) {
+      state.proposals = x.wrote(
         4,
-        put(state.rotations, node2, alter(valueAt(state.rotations, node2, '94:9'), { request })),
-      )
-    } else {
-      state.rotations = x.wrote(
-        5,
         put(
-          state.rotations,
-          node2,
-          Rotation$({
-            request,
-            fencers: fencersOf(x, node2, request.action),
-            succeeded: emptySet<Call>(),
-            failed: false,
-          }),
+          state.proposals,
+          node,
+          alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:37:49'), { deserted: true }),
         ),
       )
-      takeTurn(x, node2, request.delay)
     }
   }
 }
 
-/** spec/cluster/fence-scheduler.mu:107 */
-function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
-  const { self, state } = x
-  const rotation = valueAt(state.rotations, node, '108:20')
-  if (!x.asked(6, itemAt(rotation.fencers, 0, '109:10') === self)) return // another member has its turn
-  // the target has just been fenced, and that result will end the request
-  if (!x.asked(7, !has(state.undelivered, node))) return
-  x.emit(FencingWanted$({
-    kind: 'FencingWanted',
-    node,
-    request: alter(rotation.request, { delay: delay2, succeeded: rotation.succeeded }),
+/** The margin allows for the drift of the clocks. (spec/cluster/fencer/consent.mu:41) */
+function inherit(x: FenceSchedulerWork, calls: SortedSet<SwitchOn>): void {
+  const { state } = x
+  state.inheritedCalls = x.wrote(5, union(state.inheritedCalls, calls))
+  for (const call of calls.items) {
+    x.arm(
+      callTimeout(call),
+      delay(
+        div(
+          int(
+            int(
+              consentLasts + int(call.timeout * 1, 'spec/cluster/fencer/consent.mu:43:67'),
+              'spec/cluster/fencer/consent.mu:43:52',
+            ) *
+              11,
+            'spec/cluster/fencer/consent.mu:43:51',
+          ),
+          10,
+          'spec/cluster/fencer/consent.mu:43:51',
+        ),
+        'spec/cluster/fencer/consent.mu:43:25',
+      ),
+    )
+  }
+}
+
+/** spec/cluster/fencer/consent.mu:50 */
+function publishCalls(x: FenceSchedulerWork): void {
+  const { state } = x
+  x.emit(SwitchingOn$({
+    kind: 'SwitchingOn',
+    nodes: setOf<NodeId>(union(state.currentCalls, state.inheritedCalls).items.map(c => c.node)),
   }))
 }
 
-/** Gives the turn to the next member after a failure, or ends the round. (spec/cluster/fence-scheduler.mu:143) */
+/**
+ * A minority cannot speak for the nodes that may fence. It is enough, though, that only the target has left: its reboot may have cost
+ * the quorum. (spec/cluster/fencer/consent.mu:73)
+ */
+function propose(x: FenceSchedulerWork, node: NodeId): void {
+  const { state } = x
+  x.emit(ConsentAsked$({ kind: 'ConsentAsked', node }))
+  if (x.asked(6, !coordinates(x))) {
+    decide(x, node, true)
+  } else if (x.asked(
+    7,
+    state.ringQuorate === false && valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:77:46').deserted,
+  )) {
+    decide(x, node, false)
+  } else {
+    const ring = state.formed
+    matched: {
+      if (ring !== null) {
+        if (x.asked(8, state.ringQuorate !== null)) {
+          state.proposals = x.wrote(
+            9,
+            put(
+              state.proposals,
+              node,
+              alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:80:7'), { awaited: state.joined }),
+            ),
+          )
+          state.proposed = x.wrote(10, put(state.proposed, node, true))
+          x.emit(Announce$({
+            kind: 'Announce',
+            word: SwitchOnProposed$({
+              kind: 'SwitchOnProposed',
+              ring,
+              call: valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:82:55').call,
+            }),
+          }))
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+}
+
+/** spec/cluster/fencer/consent.mu:85 */
+function decide(x: FenceSchedulerWork, node: NodeId, allowed: boolean): void {
+  const { state } = x
+  state.proposals = x.wrote(11, dropKeys(state.proposals, setOf<NodeId>([node])))
+  x.emit(SwitchOnDecided$({ kind: 'SwitchOnDecided', node, allowed }))
+}
+
+/** spec/cluster/fencer/consent.mu:98 */
+function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): void {
+  const { self, state } = x
+  matched: {
+    if (msg.kind === 'SwitchOnProposed') {
+      const { ring, call } = msg
+      if (x.asked(12, same(ring, state.formed))) {
+        state.currentCalls = x.wrote(13, union(state.currentCalls, setOf<SwitchOn>([call])))
+        if (x.asked(14, isUndone(x, call.node))) {
+          const key = call.node
+          state.rotations = x.wrote(
+            15,
+            put(
+              state.rotations,
+              key,
+              alter(valueAt(state.rotations, key, 'spec/cluster/fencer/consent.mu:102:34'), {
+                succeeded: emptySet<Call>(),
+              }),
+            ),
+          )
+        }
+        publishCalls(x)
+        x.emit(QuerySwitchingOff$({ kind: 'QuerySwitchingOff', proposal: call }))
+        break matched
+      }
+    }
+    if (msg.kind === 'SwitchOnConsent') {
+      const { ring: ring2, call: call2 } = msg
+      if (x.asked(16, same(ring2, state.formed) && call2.fencer === self && has(state.proposals, call2.node))) {
+        count(x, call2.node, from2)
+        break matched
+      }
+    }
+    if (msg.kind === 'SwitchOnsInFlight') {
+      const { ring: ring3, calls } = msg
+      if (x.asked(17, same(ring3, state.formed))) {
+        inherit(x, without(calls, state.inheritedCalls))
+        publishCalls(x)
+        for (const node of setOf<NodeId>(
+          calls.items.filter(c => c.fencer === self && get(state.proposed, c.node) === false).map(c => c.node),
+        ).items) {
+          x.emit(Announce$({ kind: 'Announce', word: SwitchOnEnded$({ kind: 'SwitchOnEnded', node }) }))
+        }
+        break matched
+      }
+    }
+    if (msg.kind === 'SwitchOnEnded') {
+      const { node: node2 } = msg
+      const ended = only(
+        union(state.currentCalls, state.inheritedCalls),
+        c2 => c2.fencer === from2 && c2.node === node2,
+      )
+      for (const call3 of ended.items) {
+        x.cancel(callTimeout(call3))
+      }
+      state.currentCalls = x.wrote(18, without(state.currentCalls, ended))
+      state.inheritedCalls = x.wrote(19, without(state.inheritedCalls, ended))
+      publishCalls(x)
+      break matched
+    }
+    {
+      // the message is for another machine, or from an earlier ring
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/fencer/consent.mu:129 */
+function count(x: FenceSchedulerWork, node: NodeId, from2: NodeId): void {
+  const { state } = x
+  state.proposals = x.wrote(
+    20,
+    put(
+      state.proposals,
+      node,
+      alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:130:5'), {
+        awaited: without(
+          valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:130:32').awaited,
+          setOf<NodeId>([from2]),
+        ),
+      }),
+    ),
+  )
+  if (x.asked(21, size(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:131:8').awaited) === 0)) {
+    decide(x, node, true)
+  }
+}
+
+/** spec/cluster/fence-scheduler.mu:101 */
+function endOrder(x: FenceSchedulerWork, node: NodeId): void {
+  const { state } = x
+  state.ordered = x.wrote(22, dropKeys(state.ordered, setOf<NodeId>([node])))
+  reconcile(x)
+}
+
+/** Starts and withdraws rotations so that they match the requests. (spec/cluster/fence-scheduler.mu:107) */
+function reconcile(x: FenceSchedulerWork): void {
+  const { state } = x
+  for (const [node, request] of pairs(keepKeys(state.ordered, keysOf(state.needed)))) {
+    if (x.asked(
+      23,
+      request.action === 'on' && valueAt(state.needed, node, '109:37').action !== 'on' && coordinates(x),
+    )) {
+      state.ordered = x.wrote(24, dropKeys(state.ordered, setOf<NodeId>([node])))
+      x.emit(UnfencingOverruled$({ kind: 'UnfencingOverruled', node }))
+    }
+  }
+  const requests = merge(state.needed, state.ordered)
+  for (const [node2, rotation] of pairs(state.rotations)) {
+    if (x.asked(
+      25,
+      !has(keysOf(requests), node2) || valueAt(requests, node2, '116:40').action !== rotation.request.action,
+    )) {
+      state.rotations = x.wrote(26, dropKeys(state.rotations, setOf<NodeId>([node2])))
+      x.cancel(retry(node2))
+      x.emit(FencingWithdrawn$({ kind: 'FencingWithdrawn', node: node2 }))
+    }
+  }
+  for (const [node3, request2] of pairs(requests)) {
+    if (x.asked(27, has(keysOf(state.rotations), node3))) {
+      state.rotations = x.wrote(
+        28,
+        put(state.rotations, node3, alter(valueAt(state.rotations, node3, '124:9'), { request: request2 })),
+      )
+    } else {
+      state.rotations = x.wrote(
+        29,
+        put(
+          state.rotations,
+          node3,
+          Rotation$({
+            request: request2,
+            fencers: fencersOf(x, node3, request2.action),
+            succeeded: emptySet<Call>(),
+            failed: false,
+            tried: null,
+          }),
+        ),
+      )
+      takeTurn(x, node3, request2.delay)
+    }
+  }
+}
+
+/** spec/cluster/fence-scheduler.mu:137 */
+function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
+  const { self, state } = x
+  const rotation = valueAt(state.rotations, node, '138:20')
+  if (!x.asked(30, itemAt(rotation.fencers, 0, '139:10') === self)) return // another member has its turn
+  // the target has just been fenced, and that result will end the request
+  if (!x.asked(31, !has(state.undelivered, node))) return
+  const othersTried: boolean | null = (rotation.request.action === 'on' && coordinates(x)
+    ? subset(without(state.joined, setOf<NodeId>([self])), rotation.tried ?? emptySet<NodeId>())
+    : null) as boolean | null
+  x.emit(FencingWanted$({
+    kind: 'FencingWanted',
+    node,
+    request: alter(rotation.request, { delay: delay2, succeeded: rotation.succeeded, othersTried, needsConsent: true }),
+  }))
+}
+
+/** Gives the turn to the next member after a failure, or ends the round. (spec/cluster/fence-scheduler.mu:211) */
 function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): void {
   const { config, self, state } = x
   // the request was withdrawn
   if (!x.asked(
-    8,
+    32,
     has(keysOf(state.rotations), node) &&
-      itemAt(valueAt(state.rotations, node, '144:38').fencers, 0, '144:38') === from2,
+      itemAt(valueAt(state.rotations, node, '212:38').fencers, 0, '212:38') === from2,
   )) return
-  const rotation = valueAt(state.rotations, node, '145:20')
+  const rotation = valueAt(state.rotations, node, '213:20')
   const all = fencersOf(x, node, rotation.request.action)
-  const rest = subset(succeeded, rotation.succeeded)
-    ? drop(rotation.fencers, 1)
-    : new List<NodeId>(all.items.filter(n => n !== from2))
-  if (x.asked(9, size(rest) === 0)) {
+  const rest = remaining(x, node, from2, succeeded)
+  if (x.asked(33, size(rest) === 0)) {
     state.rotations = x.wrote(
-      10,
-      put(state.rotations, node, alter(rotation, { fencers: all, succeeded: emptySet<Call>(), failed: true })),
+      34,
+      put(
+        state.rotations,
+        node,
+        alter(rotation, { fencers: all, succeeded: emptySet<Call>(), failed: true, tried: null }),
+      ),
     )
     const pause: number = has(keysOf(state.needed), node) ? config.pause : 0
     x.emit(FencingFailed$({ kind: 'FencingFailed', node, action: rotation.request.action, fencers: all, retry: pause }))
-    if (x.asked(11, itemAt(all, 0, '154:10') === self)) {
+    if (x.asked(35, itemAt(all, 0, '220:10') === self)) {
       x.arm(retry(node), config.pause)
     }
-    if (x.asked(12, has(keysOf(state.ordered), node))) {
+    if (x.asked(36, has(keysOf(state.ordered), node))) {
       endOrder(x, node)
     }
   } else {
     state.rotations = x.wrote(
-      13,
+      37,
       put(state.rotations, node, alter(rotation, { fencers: rest, succeeded: union(rotation.succeeded, succeeded) })),
     )
     takeTurn(x, node, 0)
@@ -429,14 +932,54 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
 }
 
 /**
- * The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
- * member unfences itself, as disk reservations require. A member that is already rebooting the target comes first.
- * (spec/cluster/fence-scheduler.mu:60)
+ * Whether a call of `on` may undo the calls with which members have begun to fence the node.
+ * (spec/cluster/fencer/consent.mu:135)
  */
-function fencersOf({ state }: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
+function isUndone({ state }: FenceSchedulerReading, node: NodeId): boolean {
+  return has(state.rotations, node) &&
+    valueAt(state.rotations, node, 'spec/cluster/fencer/consent.mu:136:27').request.action !== 'on' &&
+    state.currentCalls.items.some(c => c.node === node)
+}
+
+/** spec/cluster/fence-scheduler.mu:63 */
+function coordinates({ state }: FenceSchedulerReading): boolean {
+  return state.fencingProtocol >= unfencingProtocol
+}
+
+/**
+ * The order in which members try. The target comes last, because it could not report its own success and would be fenced again. A
+ * member is the first to try its own unfencing. A member that is already rebooting the target comes first.
+ * (spec/cluster/fence-scheduler.mu:79)
+ */
+function fencersOf(x: FenceSchedulerReading, node: NodeId, action: string): List<NodeId> {
+  const { state } = x
   return action === 'on' && has(state.joined, node)
-    ? List.of<NodeId>(node)
-    : new List<NodeId>(sortBy(state.joined.items, n => [n === node, get(state.rebooters, node) !== n, n]))
+    ? concat(
+        List.of<NodeId>(node),
+        new List<NodeId>(without(state.joined, setOf<NodeId>([node])).items.filter(n => coordinates(x))),
+      )
+    : new List<NodeId>(sortBy(state.joined.items, n2 => [n2 === node, get(state.rebooters, node) !== n2, n2]))
+}
+
+/** spec/cluster/fence-scheduler.mu:202 */
+function isUnfencing(x: FenceSchedulerReading, node: NodeId): boolean {
+  const { state } = x
+  return coordinates(x) &&
+    has(state.rotations, node) &&
+    valueAt(state.rotations, node, '202:78').request.action === 'on'
+}
+
+/**
+ * The members still to try after a failure. If that attempt got further in a level, members that failed at an earlier device of it may
+ * now be able to complete it. (spec/cluster/fence-scheduler.mu:206)
+ */
+function remaining(x: FenceSchedulerReading, node: NodeId, from2: NodeId, succeeded: SortedSet<Call>): List<NodeId> {
+  const { state } = x
+  return subset(succeeded, valueAt(state.rotations, node, '207:25').succeeded)
+    ? drop(valueAt(state.rotations, node, '207:61').fencers, 1)
+    : new List<NodeId>(
+        fencersOf(x, node, valueAt(state.rotations, node, '208:38').request.action).items.filter(n => n !== from2),
+      )
 }
 
 const settings: Settings<FenceSchedulerConfig> = {
@@ -450,41 +993,86 @@ const settings: Settings<FenceSchedulerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 78, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
-  /* 1 */ { kind: 'if', file, line: 86, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
-  /* 2 */ { kind: 'assign', file, line: 87, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
-  /* 3 */ { kind: 'if', file, line: 93, column: 10, text: 'node in keys(rotations)' },
-  /* 4 */ { kind: 'assign', file, line: 94, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
-  /* 5 */ { kind: 'assign', file, line: 96, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
-  /* 6 */ { kind: 'when', file, line: 109, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
-  /* 7 */ { kind: 'when', file, line: 110, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
-  /* 8 */ { kind: 'when', file, line: 144, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
-  /* 9 */ { kind: 'if', file, line: 150, column: 8, text: 'rest == []' },
-  /* 10 */ { kind: 'assign', file, line: 151, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true }', field: 'rotations' },
-  /* 11 */ { kind: 'if', file, line: 154, column: 10, text: 'all[0] == self' },
-  /* 12 */ { kind: 'if', file, line: 155, column: 10, text: 'node in keys(ordered)' },
-  /* 13 */ { kind: 'assign', file, line: 157, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
-  /* 14 */ { kind: 'assign', file, line: 48, column: 5, text: 'formed := Some(ring)', field: 'formed' },
-  /* 15 */ { kind: 'assign', file, line: 50, column: 5, text: 'needed := {}', field: 'needed' },
-  /* 16 */ { kind: 'assign', file, line: 51, column: 5, text: 'ordered := {}', field: 'ordered' },
-  /* 17 */ { kind: 'assign', file, line: 52, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 18 */ { kind: 'assign', file, line: 53, column: 5, text: 'rebooters := {}', field: 'rebooters' },
-  /* 19 */ { kind: 'assign', file, line: 54, column: 5, text: 'undelivered := {}', field: 'undelivered' },
-  /* 20 */ { kind: 'assign', file, line: 55, column: 5, text: 'joined := members', field: 'joined' },
-  /* 21 */ { kind: 'assign', file, line: 65, column: 5, text: 'needed := requests', field: 'needed' },
-  /* 22 */ { kind: 'assign', file, line: 69, column: 5, text: 'ordered[node] := request', field: 'ordered' },
-  /* 23 */ { kind: 'if', file, line: 75, column: 8, text: 'node in keys(ordered)' },
-  /* 24 */ { kind: 'if', file, line: 116, column: 8, text: 'done and action != "on"' },
-  /* 25 */ { kind: 'assign', file, line: 116, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
-  /* 26 */ { kind: 'where', file, line: 123, column: 41, text: 'done and from == self' },
-  /* 27 */ { kind: 'assign', file, line: 124, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
-  /* 28 */ { kind: 'where', file, line: 127, column: 43, text: 'not done' },
-  /* 29 */ { kind: 'where', file, line: 128, column: 32, text: 'node in keys(ordered)' },
-  /* 30 */ { kind: 'assign', file, line: 129, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 31 */ { kind: 'where', file, line: 132, column: 34, text: 'not done' },
-  /* 32 */ { kind: 'where', file, line: 133, column: 39, text: 'Some(ring) == formed' },
-  /* 33 */ { kind: 'assign', file, line: 135, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
-  /* 34 */ { kind: 'assign', file, line: 136, column: 9, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 32, column: 5, text: 'ringQuorate := None', field: 'ringQuorate' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 34, column: 5, text: 'currentCalls := {}', field: 'currentCalls' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 36, column: 7, text: 'proposals[node].awaited := {}', field: 'proposals' },
+  /* 3 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 37, column: 10, text: 'not joined - { node } subset members' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 37, column: 49, text: 'proposals[node].deserted := true', field: 'proposals' },
+  /* 5 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 42, column: 5, text: 'inheritedCalls := inheritedCalls + calls', field: 'inheritedCalls' },
+  /* 6 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 75, column: 8, text: 'not coordinates()' },
+  /* 7 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 77, column: 15, text: 'ringQuorate == Some(false) and proposals[node].deserted' },
+  /* 8 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 79, column: 40, text: 'ringQuorate != None' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 80, column: 7, text: 'proposals[node].awaited := joined', field: 'proposals' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 7, text: 'proposed[node] := true', field: 'proposed' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 86, column: 5, text: 'proposals := proposals - { node }', field: 'proposals' },
+  /* 12 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 100, column: 42, text: 'Some(ring) == formed' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 101, column: 9, text: 'currentCalls := currentCalls + { call }', field: 'currentCalls' },
+  /* 14 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 12, text: 'isUndone(call.node)' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 34, text: 'rotations[call.node].succeeded := {}', field: 'rotations' },
+  /* 16 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 106, column: 41, text: 'Some(ring) == formed and call.fencer == self and call.node in proposals' },
+  /* 17 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 110, column: 44, text: 'Some(ring) == formed' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 122, column: 9, text: 'currentCalls := currentCalls - ended', field: 'currentCalls' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 123, column: 9, text: 'inheritedCalls := inheritedCalls - ended', field: 'inheritedCalls' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 130, column: 5, text: 'proposals[node].awaited := proposals[node].awaited - { from }', field: 'proposals' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 131, column: 8, text: 'proposals[node].awaited == {}' },
+  /* 22 */ { kind: 'assign', file, line: 102, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 23 */ { kind: 'if', file, line: 109, column: 10, text: 'request.action == "on" and needed[node].action != "on" and coordinates()' },
+  /* 24 */ { kind: 'assign', file, line: 110, column: 9, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 25 */ { kind: 'if', file, line: 116, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
+  /* 26 */ { kind: 'assign', file, line: 117, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
+  /* 27 */ { kind: 'if', file, line: 123, column: 10, text: 'node in keys(rotations)' },
+  /* 28 */ { kind: 'assign', file, line: 124, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
+  /* 29 */ { kind: 'assign', file, line: 126, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
+  /* 30 */ { kind: 'when', file, line: 139, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
+  /* 31 */ { kind: 'when', file, line: 140, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
+  /* 32 */ { kind: 'when', file, line: 212, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
+  /* 33 */ { kind: 'if', file, line: 216, column: 8, text: 'rest == []' },
+  /* 34 */ { kind: 'assign', file, line: 217, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true, tried: None }', field: 'rotations' },
+  /* 35 */ { kind: 'if', file, line: 220, column: 10, text: 'all[0] == self' },
+  /* 36 */ { kind: 'if', file, line: 221, column: 10, text: 'node in keys(ordered)' },
+  /* 37 */ { kind: 'assign', file, line: 223, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 46, column: 5, text: 'inheritedCalls := inheritedCalls - { call }', field: 'inheritedCalls' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 56, column: 5, text: 'fencingProtocol := protocol', field: 'fencingProtocol' },
+  /* 40 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 57, column: 10, text: 'formed is Some(ring) and coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 41 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 57, column: 35, text: 'coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 61, column: 5, text: 'ringQuorate := Some(quorate)', field: 'ringQuorate' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 63, column: 10, text: 'proposal.awaited == {}' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 68, column: 5, text: 'proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})', field: 'proposals' },
+  /* 45 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 93, column: 10, text: 'node in proposed', reason: 'no member knows of a call' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 94, column: 5, text: 'proposed[node] := false', field: 'proposed' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 95, column: 8, text: 'coordinates()' },
+  /* 48 */ { kind: 'assign', file, line: 67, column: 5, text: 'formed := Some(ring)', field: 'formed' },
+  /* 49 */ { kind: 'assign', file, line: 69, column: 5, text: 'needed := {}', field: 'needed' },
+  /* 50 */ { kind: 'assign', file, line: 70, column: 5, text: 'ordered := {}', field: 'ordered' },
+  /* 51 */ { kind: 'assign', file, line: 71, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 52 */ { kind: 'assign', file, line: 72, column: 5, text: 'rebooters := {}', field: 'rebooters' },
+  /* 53 */ { kind: 'assign', file, line: 73, column: 5, text: 'undelivered := {}', field: 'undelivered' },
+  /* 54 */ { kind: 'assign', file, line: 74, column: 5, text: 'joined := members', field: 'joined' },
+  /* 55 */ { kind: 'assign', file, line: 84, column: 5, text: 'needed := requests', field: 'needed' },
+  /* 56 */ { kind: 'where', file, line: 89, column: 45, text: 'coordinates() and open.action != "on"' },
+  /* 57 */ { kind: 'if', file, line: 90, column: 10, text: 'request.action == "on"' },
+  /* 58 */ { kind: 'when', file, line: 91, column: 12, text: 'request.action != "on" and not alsoAnswers(open.action, request.action)', reason: 'the open request stands' },
+  /* 59 */ { kind: 'assign', file, line: 93, column: 5, text: 'ordered[node] := request', field: 'ordered' },
+  /* 60 */ { kind: 'if', file, line: 99, column: 8, text: 'node in keys(ordered)' },
+  /* 61 */ { kind: 'if', file, line: 157, column: 8, text: 'done and action != "on"' },
+  /* 62 */ { kind: 'assign', file, line: 157, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
+  /* 63 */ { kind: 'if', file, line: 158, column: 8, text: 'action != "on"' },
+  /* 64 */ { kind: 'where', file, line: 161, column: 11, text: 'not done and coordinates() and node in rotations and remaining(node, self, succeeded) != []' },
+  /* 65 */ { kind: 'where', file, line: 172, column: 41, text: 'done and from == self' },
+  /* 66 */ { kind: 'assign', file, line: 173, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
+  /* 67 */ { kind: 'where', file, line: 175, column: 49, text: 'done' },
+  /* 68 */ { kind: 'where', file, line: 179, column: 35, text: 'not done and isUnfencing(node)' },
+  /* 69 */ { kind: 'where', file, line: 180, column: 43, text: 'not done' },
+  /* 70 */ { kind: 'where', file, line: 181, column: 32, text: 'node in keys(ordered)' },
+  /* 71 */ { kind: 'assign', file, line: 182, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 72 */ { kind: 'where', file, line: 185, column: 34, text: 'not done' },
+  /* 73 */ { kind: 'where', file, line: 186, column: 31, text: 'node in ordered and isUnfencing(node)' },
+  /* 74 */ { kind: 'assign', file, line: 187, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 75 */ { kind: 'where', file, line: 190, column: 52, text: 'Some(ring) == formed and isUnfencing(node)' },
+  /* 76 */ { kind: 'assign', file, line: 191, column: 9, text: 'rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })', field: 'rotations' },
+  /* 77 */ { kind: 'where', file, line: 194, column: 39, text: 'Some(ring) == formed' },
+  /* 78 */ { kind: 'assign', file, line: 196, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
+  /* 79 */ { kind: 'assign', file, line: 197, column: 9, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
@@ -497,30 +1085,85 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
     { name: 'rotations', shape: { kind: 'map', key: { kind: 'node' }, of: RotationShape }, durable: false },
     { name: 'rebooters', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'node' } }, durable: false },
     { name: 'undelivered', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'fencingProtocol', shape: { kind: 'int' }, durable: false },
+    { name: 'ringQuorate', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
+    { name: 'proposals', shape: { kind: 'map', key: { kind: 'node' }, of: ProposalShape }, durable: false },
+    { name: 'proposed', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } }, durable: false },
+    { name: 'currentCalls', shape: { kind: 'set', of: SwitchOnShape }, durable: false },
+    { name: 'inheritedCalls', shape: { kind: 'set', of: SwitchOnShape }, durable: false },
   ],
   fresh,
   react,
   draft: (before, write) => produce<FenceSchedulerState, Open<FenceSchedulerState>>(before, write),
 }
 
-/** spec/cluster/fence-scheduler.mu:22 */
+/** spec/cluster/fence-scheduler.mu:34 */
 export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, {
-  hears: Regular | FencingNeeded | FencingOrdered | Reappeared | FencingOver | Announced,
-  emits: FencingWithdrawn | FencingWanted | FencingFailed | Announce | Rejoined,
+  hears: ProtocolAgreed
+    | Serving
+    | SwitchOnWanted
+    | NotSwitchingOff
+    | SwitchOnFinished
+    | Regular
+    | FencingNeeded
+    | FencingOrdered
+    | Reappeared
+    | FencingOver
+    | Announced,
+  emits: SwitchingOn
+    | ConsentAsked
+    | Announce
+    | SwitchOnDecided
+    | QuerySwitchingOff
+    | UnfencingOverruled
+    | FencingWithdrawn
+    | FencingWanted
+    | FencingFailed
+    | SwitchOnTimedOut
+    | FencedBy
+    | Rejoined,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: 'bc65a4bf8124efbc0999e147d703cccb0de6d44680c806ceab33355e9e8e731b',
+  hash: '314c647ffd4c597a210de474194d1e84f646caec8a65bf92a21149727825b780',
   config: settings.fields,
   phases: [],
   state: rules.state,
-  timers: [{ kind: 'record', name: 'retry', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] }],
+  timers: [
+    { kind: 'record', name: 'retry', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
+    { kind: 'record', name: 'callTimeout', tag: true, fields: [{ name: 'call', shape: SwitchOnShape }] },
+  ],
   receives: [],
-  hears: [RegularShape, FencingNeededShape, FencingOrderedShape, ReappearedShape, FencingOverShape, AnnouncedShape],
+  hears: [
+    ProtocolAgreedShape,
+    ServingShape,
+    SwitchOnWantedShape,
+    NotSwitchingOffShape,
+    SwitchOnFinishedShape,
+    RegularShape,
+    FencingNeededShape,
+    FencingOrderedShape,
+    ReappearedShape,
+    FencingOverShape,
+    AnnouncedShape,
+  ],
   sends: [],
-  emits: [FencingWithdrawnShape, FencingWantedShape, FencingFailedShape, AnnounceShape, RejoinedShape],
+  emits: [
+    SwitchingOnShape,
+    ConsentAskedShape,
+    AnnounceShape,
+    SwitchOnDecidedShape,
+    QuerySwitchingOffShape,
+    UnfencingOverruledShape,
+    FencingWithdrawnShape,
+    FencingWantedShape,
+    FencingFailedShape,
+    SwitchOnTimedOutShape,
+    FencedByShape,
+    RejoinedShape,
+  ],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '7aa736997d729ce1dda884a1a15455a2e47d8a2b40ca84bda8b5073449029f0b',
+  hash: '0881aadce3ec7f8b686c70f774f5425457f421c86276d06c55a115de7e716b41',
   config: settings.fields,
   phases: [],
   state: rules.state,

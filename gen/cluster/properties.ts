@@ -60,8 +60,12 @@ import { type Ring, RingShape } from '../totem/types.ts'
  *
  * - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
  * - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
- * operator confirms the fencing of a node only if it is off.
- * - While a node reboots a target through several devices, at most one other attempt to do so overlaps with it.
+ * operator confirms the fencing of a node only if it is off, and unfences a node only if it runs no resources.
+ * - A device that isolates a node without resetting it says so: by `automatic` or `on_target`, by the lack of `on`, by
+ * `pcmk_reboot_action=off`, or by `provides=unfencing`. An agent's own `reboot` resets the node.
+ * - A call of `on` has no effect after its timeout. If its caller is lost, a daemon that has consented to the call is in each ring that
+ * fences the same target until then (see `cluster/fencer/consent`).
+ * - A machine that the nodelist no longer has is off before the other nodes restart (see `cluster/identity`).
  * - Watchdogs work as `cluster/watchdog` assumes.
  * - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
  * ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon
@@ -78,39 +82,39 @@ const { round, valueAt } = partialOps(file)
 
 /**
  * A role of a resource. A promoted instance has both roles. Resources of two sites share a name only if they depend on one ticket.
- * (spec/cluster/properties.mu:28)
+ * (spec/cluster/properties.mu:32)
  */
 export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
 
 /**
  * A resource has taken a role on the emitting machine. `most` is 1 for a primitive, and otherwise `clone-max` or `promoted-max`.
- * (spec/cluster/properties.mu:32)
+ * (spec/cluster/properties.mu:36)
  */
 export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
 
-/** spec/cluster/properties.mu:33 */
+/** spec/cluster/properties.mu:37 */
 export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
 
 /**
- * A machine loses its power or is isolated; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
- * (spec/cluster/properties.mu:35)
+ * A machine loses its power; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
+ * (spec/cluster/properties.mu:39)
  */
 export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:36 */
+/** spec/cluster/properties.mu:40 */
 export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
 
 /**
  * The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
  * operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
- * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:66)
+ * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:70)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/cluster/properties.mu:67 */
+/** spec/cluster/properties.mu:71 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/cluster/properties.mu:68 */
+/** spec/cluster/properties.mu:72 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -118,19 +122,28 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/cluster/properties.mu:69 */
+/** spec/cluster/properties.mu:73 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/cluster/properties.mu:71)
+ * (spec/cluster/properties.mu:75)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
+ * Fabric devices have cut all paths of a machine to its storage, or have restored one. The machine keeps running. `clean`: it has
+ * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:116)
+ */
+export type Isolated = Rec & { readonly kind: 'Isolated'; readonly machine: NodeId }
+
+/** spec/cluster/properties.mu:117 */
+export type Reconnected = Rec & { readonly kind: 'Reconnected'; readonly machine: NodeId; readonly clean: boolean }
+
+/**
  * The faults ended long enough ago, there is quorum, and some member can fence each lost node. `runnable` gives the number of
  * instances that the CIB and the fail counts allow on the nodes that are up. `idle`: only recurring monitors run, and no transition is
- * open. (spec/cluster/properties.mu:175)
+ * open. (spec/cluster/properties.mu:197)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -140,7 +153,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/cluster/properties.mu:187)
+ * (spec/cluster/properties.mu:209)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -148,7 +161,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/cluster/properties.mu:188 */
+/** spec/cluster/properties.mu:210 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -225,6 +238,20 @@ export const QuorumsIntersectShape: RecordShape = {
   fields: [{ name: 'always', shape: { kind: 'bool' } }],
 }
 
+export const IsolatedShape: RecordShape = {
+  kind: 'record',
+  name: 'Isolated',
+  tag: true,
+  fields: [{ name: 'machine', shape: { kind: 'node' } }],
+}
+
+export const ReconnectedShape: RecordShape = {
+  kind: 'record',
+  name: 'Reconnected',
+  tag: true,
+  fields: [{ name: 'machine', shape: { kind: 'node' } }, { name: 'clean', shape: { kind: 'bool' } }],
+}
+
 export const QuiescentShape: RecordShape = {
   kind: 'record',
   name: 'Quiescent',
@@ -249,12 +276,12 @@ export const PromotedByScoreShape: RecordShape = {
   fields: [{ name: 'resource', shape: { kind: 'text' } }],
 }
 
-/** spec/cluster/properties.mu:38 */
+/** spec/cluster/properties.mu:42 */
 export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
   return get(active, role) ?? emptySet<NodeId>()
 }
 
-/** spec/cluster/properties.mu:39 */
+/** spec/cluster/properties.mu:43 */
 export function activated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   role: Role,
@@ -266,7 +293,7 @@ export function activated(
   )
 }
 
-/** spec/cluster/properties.mu:41 */
+/** spec/cluster/properties.mu:45 */
 export function deactivated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   roles: SortedSet<Role>,
@@ -282,12 +309,12 @@ export function deactivated(
   )
 }
 
-/** spec/cluster/properties.mu:44 */
+/** spec/cluster/properties.mu:48 */
 export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/cluster/properties.mu:177 */
+/** spec/cluster/properties.mu:199 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -334,26 +361,26 @@ function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:50 */
+/** spec/cluster/properties.mu:54 */
 function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, activated(state.active, role, node))
   x.assert(1, 'once', withinLimit(state.active, role, most))
 }
 
-/** spec/cluster/properties.mu:54 */
+/** spec/cluster/properties.mu:58 */
 function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
 }
 
-/** spec/cluster/properties.mu:57 */
+/** spec/cluster/properties.mu:61 */
 function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
 }
 
-/** spec/cluster/properties.mu:58 */
+/** spec/cluster/properties.mu:62 */
 function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
   const { state } = x
   x.assert(4, 'recovers', recovered(state.active, runnable, idle))
@@ -366,11 +393,11 @@ const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
 }
 
 const sitesOfActiveOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 51, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
-  /* 1 */ { kind: 'assert', file, line: 52, column: 18, text: 'withinLimit(active, role, most)' },
-  /* 2 */ { kind: 'assign', file, line: 55, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 57, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
-  /* 4 */ { kind: 'assert', file, line: 58, column: 59, text: 'recovered(active, runnable, idle)' },
+  /* 0 */ { kind: 'assign', file, line: 55, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 56, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 59, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 61, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 62, column: 59, text: 'recovered(active, runnable, idle)' },
 ]
 
 const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
@@ -386,12 +413,12 @@ const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
   draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:46 */
+/** spec/cluster/properties.mu:50 */
 export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'cluster/properties',
-  hash: '3988db79804f1ab01dfba27243c2deaf7d580ade250be219ce40ac2970b3ead4',
+  hash: '2f90eb6bc3788d6820f7180b01683fc397622295795f19cebc111393078e6008',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -453,25 +480,25 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:95 */
+/** spec/cluster/properties.mu:99 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/cluster/properties.mu:96 */
+/** spec/cluster/properties.mu:100 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/cluster/properties.mu:97 */
+/** spec/cluster/properties.mu:101 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/cluster/properties.mu:98 */
+/** spec/cluster/properties.mu:102 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -480,7 +507,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/cluster/properties.mu:103 */
+/** spec/cluster/properties.mu:107 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -490,13 +517,13 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/cluster/properties.mu:80 */
+/** spec/cluster/properties.mu:84 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '83:5')
-    at2 = valueAt(state.parents, at2, '84:13')
+    round(turn, 1000000, '87:5')
+    at2 = valueAt(state.parents, at2, '88:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -504,7 +531,7 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
 
 /**
  * Whether a revision provably lacks one of these changes. Its ancestors may be unknown, if a trace omits the nodes that made them.
- * (spec/cluster/properties.mu:90)
+ * (spec/cluster/properties.mu:94)
  */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
@@ -521,13 +548,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 95, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 96, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 97, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 99, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 100, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 101, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 104, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 99, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 100, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 101, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 103, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 104, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 105, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 108, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -541,12 +568,12 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:73 */
+/** spec/cluster/properties.mu:77 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'cluster/properties',
-  hash: 'f877abf25883ddfd0cbba5fe8f00b84d77a355e3b5eb49d3f88fd29c565939d5',
+  hash: 'b510ece8fc8230ffb3b77bc1fe617af2dafe14e4c73bee91f56170c15de41782',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -567,6 +594,9 @@ export interface FencedIsOffConfig {}
 
 export interface FencedIsOffState {
   readonly off: SortedSet<NodeId>
+  readonly isolated: SortedSet<NodeId>
+  /** The machines that count as fenced only because they are isolated. */
+  readonly confined: SortedSet<NodeId>
   /**
    * For each fencer, the targets for which it has called a device. `survivors` holds those that have not been off since.
    */
@@ -583,6 +613,8 @@ type FencedIsOffWork = Work<FencedIsOffConfig, FencedIsOffState>
 function freshOfFencedIsOff(): FencedIsOffState {
   return {
     off: emptySet<NodeId>(),
+    isolated: emptySet<NodeId>(),
+    confined: emptySet<NodeId>(),
     targets: emptyMap<NodeId, SortedSet<NodeId>>(),
     survivors: emptyMap<NodeId, SortedSet<NodeId>>(),
     armed: emptySet(),
@@ -593,6 +625,8 @@ function freshOfFencedIsOff(): FencedIsOffState {
 function copyOfFencedIsOff(state: FencedIsOffState): Open<FencedIsOffState> {
   return {
     off: state.off,
+    isolated: state.isolated,
+    confined: state.confined,
     targets: state.targets,
     survivors: state.survivors,
     armed: state.armed,
@@ -606,12 +640,14 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
     .with('PoweredOff', () => (x, { body, at }) => onPoweredOffOfFencedIsOff(x, body as PoweredOff, at))
     .with('PoweredOn', () => (x, { body, at }) => onPoweredOn(x, body as PoweredOn, at))
+    .with('Isolated', () => (x, { body, at }) => onIsolated(x, body as Isolated, at))
+    .with('Reconnected', () => (x, { body, at }) => onReconnected(x, body as Reconnected, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:117 */
+/** spec/cluster/properties.mu:129 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -630,20 +666,35 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/cluster/properties.mu:122 */
+/** spec/cluster/properties.mu:134 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
-  state.survivors = x.wrote(4, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
+  state.confined = x.wrote(4, without(state.confined, setOf<NodeId>([machine])))
+  state.survivors = x.wrote(5, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:126 */
+/** spec/cluster/properties.mu:139 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
-  state.off = x.wrote(5, without(state.off, setOf<NodeId>([machine])))
+  state.off = x.wrote(6, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:127 */
+/** spec/cluster/properties.mu:140 */
+function onIsolated(x: FencedIsOffWork, { machine }: Isolated, node: NodeId): void {
+  const { state } = x
+  state.isolated = x.wrote(7, union(state.isolated, setOf<NodeId>([machine])))
+}
+
+/** spec/cluster/properties.mu:141 */
+function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node: NodeId): void {
+  const { state } = x
+  x.assert(8, 'staysIsolated', clean || !has(state.confined, machine))
+  state.isolated = x.wrote(9, without(state.isolated, setOf<NodeId>([machine])))
+  state.confined = x.wrote(10, without(state.confined, setOf<NodeId>([machine])))
+}
+
+/** spec/cluster/properties.mu:146 */
 function onFencingOver(
   x: FencedIsOffWork,
   { node: target, action, done: done2, succeeded }: FencingOver,
@@ -651,18 +702,21 @@ function onFencingOver(
 ): void {
   const { state } = x
   const hit = without(get(state.targets, node) ?? emptySet<NodeId>(), get(state.survivors, node) ?? emptySet<NodeId>())
-  x.assert(6, 'reallyOff', !done2 || action === 'on' || has(union(hit, state.off), target) || has(succeeded, selfReset))
+  if (x.asked(11, done2 && action !== 'on' && !has(union(hit, state.off), target) && !has(succeeded, selfReset))) {
+    x.assert(12, 'reallyOff', has(state.isolated, target))
+    state.confined = x.wrote(13, union(state.confined, setOf<NodeId>([target])))
+  }
   state.targets = x.wrote(
-    7,
+    14,
     put(state.targets, node, without(get(state.targets, node) ?? emptySet<NodeId>(), setOf<NodeId>([target]))),
   )
 }
 
-/** spec/cluster/properties.mu:132 */
+/** spec/cluster/properties.mu:154 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
-  state.targets = x.wrote(8, dropKeys(state.targets, setOf<NodeId>([node])))
-  state.survivors = x.wrote(9, dropKeys(state.survivors, setOf<NodeId>([node])))
+  state.targets = x.wrote(15, dropKeys(state.targets, setOf<NodeId>([node])))
+  state.survivors = x.wrote(16, dropKeys(state.survivors, setOf<NodeId>([node])))
 }
 
 const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
@@ -672,21 +726,30 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 118, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 119, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 120, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 123, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 124, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 5 */ { kind: 'assign', file, line: 126, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 6 */ { kind: 'assert', file, line: 129, column: 23, text: 'not done or action == "on" or target in hit + off or selfReset in succeeded' },
-  /* 7 */ { kind: 'assign', file, line: 130, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assign', file, line: 133, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 9 */ { kind: 'assign', file, line: 134, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 130, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 131, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 132, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 135, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 136, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 137, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 139, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 140, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assert', file, line: 142, column: 27, text: 'clean or machine not in confined' },
+  /* 9 */ { kind: 'assign', file, line: 143, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 10 */ { kind: 'assign', file, line: 144, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 11 */ { kind: 'if', file, line: 148, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 12 */ { kind: 'assert', file, line: 149, column: 25, text: 'target in isolated' },
+  /* 13 */ { kind: 'assign', file, line: 150, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 14 */ { kind: 'assign', file, line: 152, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 15 */ { kind: 'assign', file, line: 155, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 156, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   state: [
     { name: 'off', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'isolated', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'confined', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     {
       name: 'targets',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: { kind: 'node' } } },
@@ -703,12 +766,12 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:110 */
+/** spec/cluster/properties.mu:119 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'cluster/properties',
-  hash: '5081cc490a679caf07e99e6bb0b76c388c24c1967ff85e9bd05f8b6f26b7ebbf',
+  hash: '85d6a08718b5c9386aaf2ef4f808924e5b8940c28523b092445a439ebb5ad8ed',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -718,6 +781,8 @@ export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
     ShootShape,
     PoweredOffShape,
     PoweredOnShape,
+    IsolatedShape,
+    ReconnectedShape,
     FencingOverShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
@@ -779,7 +844,7 @@ function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:148 */
+/** spec/cluster/properties.mu:170 */
 function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
   const { state } = x
   if (x.asked(2, quorate && !has(state.departed, node))) {
@@ -787,12 +852,12 @@ function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void
   }
 }
 
-/** spec/cluster/properties.mu:151 */
+/** spec/cluster/properties.mu:173 */
 function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
   clear(x, machine)
 }
 
-/** spec/cluster/properties.mu:152 */
+/** spec/cluster/properties.mu:174 */
 function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
@@ -800,13 +865,13 @@ function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): v
   clear(x, node)
 }
 
-/** spec/cluster/properties.mu:157 */
+/** spec/cluster/properties.mu:179 */
 function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
   const { state } = x
   state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:162 */
+/** spec/cluster/properties.mu:184 */
 function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
   const { state } = x
   state.unreset = x.wrote(
@@ -819,13 +884,13 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
   )
 }
 
-/** spec/cluster/properties.mu:165 */
+/** spec/cluster/properties.mu:187 */
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '166:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '188:48'), target))
 }
 
-/** spec/cluster/properties.mu:158 */
+/** spec/cluster/properties.mu:180 */
 function clear(x: ResetInTimeWork, machine: NodeId): void {
   const { state } = x
   state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
@@ -839,15 +904,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 159, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 160, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 149, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 149, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 153, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 154, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 157, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 163, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 166, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 181, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 182, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 171, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 171, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 175, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 176, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 179, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 185, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 188, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -867,13 +932,13 @@ const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
 
 /**
  * Checks that a node has been reset when it counts as fenced by its watchdog. The reset may precede the wait for it, and a node that
- * has shut down without active resources needs no reset. (spec/cluster/properties.mu:140)
+ * has shut down without active resources needs no reset. (spec/cluster/properties.mu:162)
  */
 export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
   name: 'ResetInTime',
   module: 'cluster/properties',
-  hash: '86b73816b5b0cdc07e3aa06e5367f9ec26e7cc1057a0e248a3fa18adc1a512ce',
+  hash: 'c546001b95e1853627ac79e7a30c65cc328a296fca0d2cd2e41d74fa13de2aa4',
   config: settingsOfResetInTime.fields,
   phases: [],
   state: rulesOfResetInTime.state,
@@ -934,7 +999,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:194 */
+/** spec/cluster/properties.mu:216 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -943,13 +1008,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/cluster/properties.mu:197 */
+/** spec/cluster/properties.mu:219 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:198 */
+/** spec/cluster/properties.mu:220 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -962,9 +1027,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 195, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 197, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 198, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 217, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 219, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 220, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -980,12 +1045,12 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:190 */
+/** spec/cluster/properties.mu:212 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'cluster/properties',
-  hash: '573852bd9588a1d8dfaf934dc86ec68bcefb1bad2ebf2d729973b9f1eaa2a2ee',
+  hash: '59acd3789b8c6a9456f7d0ad0594a5f6d915d8c74a89c73313d9ab9ae0ab27b2',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '88dc62dae85e36a1f505ab45b6aaf29a2ac45dccb72ea12934752fd12c8103da',
+  hash: '8291b7604dc3ab21727b1a20d26abe4ca2e618ee8a31f0783e144e72731fd33d',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

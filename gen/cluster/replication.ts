@@ -443,7 +443,10 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
  * (spec/cluster/replication.mu:128)
  */
 export function isPerishable(order: Order): boolean {
-  return order.kind === 'LeaseTicket' || order.kind === 'ConfirmFenced' || order.kind === 'Fence'
+  return order.kind === 'LeaseTicket' ||
+    order.kind === 'ConfirmFenced' ||
+    order.kind === 'Fence' ||
+    order.kind === 'FenceAtOnce'
 }
 
 /** spec/cluster/replication.mu:131 */
@@ -547,7 +550,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '1ff81c78355c63eec51d135feee2e811a7125cd7a7cde466dba5f736fbff7326',
+  hash: '21d386ebea7c3fd0d4e85faf5d7b53313fa2a2dce6f43aaf0099114aa15477d7',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -2078,7 +2081,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '25b547b8c2a3141a26e2e172d68cc05cddbe0d5f54f92ab494717bae9fdaaa23',
+  hash: '8e7d06d9fdbcd67249fe66be39b2959abd7aecf3eba55a2b54fb5aa593f56173',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

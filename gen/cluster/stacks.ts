@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'eb3a31859e3b54debd57f20b4f2085c14b44b136de4baf6276b083d44607fc67',
+  hash: '062cdba39c999a523ecd885b1d86f14fb25e5f60dd5d6f64cbb603d54b21599a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -108,6 +108,8 @@ machine Controller {
     own: NodeHistory = emptyHistory
     /// The probes from `Inherited` whose resources have had no operation yet.
     inherited: map<Job, bool> = {}
+    /// The machine has not been reset since some of them were active.
+    survived: bool = false
     /// The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see `withoutConsumedFields`).
     reports: map<Node, MemberStatus> = {}
     /// Nodes that this node has fenced, until the result is delivered or included in a report.
@@ -191,7 +193,10 @@ machine Controller {
   fn isStartFailureFatal(): bool = boolValue(settings(), "start-failure-is-fatal", true)
 
   on start { emit FirstCib(cluster: config.initial) }
-  on Inherited(probes) { inherited := probes }
+  on Inherited(probes, sameBoot) {
+    inherited := probes
+    survived := sameBoot
+  }
   on Loaded(cluster) { replica.cluster := cluster }
 
   include cluster/controller/status-exchange

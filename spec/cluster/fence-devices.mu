@@ -9,10 +9,31 @@ use cluster/fence-levels: Device
 /// - `hosts`: the nodes of `pcmk_host_list` and `pcmk_host_map`; `None` if neither is set.
 /// - `plugs`: the values of `plug`, and of the parameter that `pcmk_host_argument` names.
 /// - `provides`: the meta-attribute of that name.
-type DeviceSettings = { name: text, check: text?, hosts: set<text>?, plugs: set<text>, provides: text? }
+/// - `remapped`: the result of `remappedActions`.
+/// - `onTimeout`: `pcmk_on_timeout`.
+type DeviceSettings = {
+  name: text,
+  check: text?,
+  hosts: set<text>?,
+  plugs: set<text>,
+  provides: text?,
+  remapped: map<text, text>? = None,
+  onTimeout: int? = None
+}
 
-/// Whether the agent's metadata decides how the device is checked (see `checkOf`).
-fn needsMetadata(settings: DeviceSettings): bool = settings.check == None and settings.hosts == None
+/// The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`.
+type Abilities = { actions: set<text>, automatic: set<text>, onTarget: set<text> }
+
+/// The values of `pcmk_ACTION_action` by action, completed from the obsolete parameter `action` as in Pacemaker.
+fn remappedActions(explicit: map<text, text>, action: text): map<text, text> =
+  if action == "" or action == "reboot" then explicit else { "reboot": action, "off": action } + explicit
+
+fn withAbilities(device: Device, abilities: Abilities): Device =
+  device with {
+    actions: Some(abilities.actions),
+    automatic: "on" in abilities.automatic,
+    onTarget: Some(abilities.onTarget)
+  }
 
 /// Describes a device for one target. `names` are those of all nodes, and `actions` those in the agent's metadata.
 fn deviceFor(settings: DeviceSettings, target: text, names: set<text>, actions: set<text>?): Device =
@@ -25,7 +46,9 @@ fn deviceFor(settings: DeviceSettings, target: text, names: set<text>, actions: 
     },
     actions: actions,
     elsewhere: settings.plugs meets names - { target },
-    unfences: settings.provides == Some("unfencing")
+    unfences: settings.provides == Some("unfencing"),
+    remapped: settings.remapped,
+    onTimeout: settings.onTimeout
   )
 
 /// Whether an action only asks if the device knows the target.
@@ -55,6 +78,9 @@ fn delayRange(action: text, base: int?, maximum: int?): DelayRange {
 
 /// Whether an agent's exit code means success. `status` exits with 2 for a plug that is off.
 fn isSuccessfulExit(action: text, code: int): bool = code == 0 or action == "status" and code == 2
+
+/// A call of `on` starts within this time of its proposal, or not at all (see `cluster/fencer/consent`).
+const consentLasts: duration = 10s
 
 const defaultAttempts: int = 2
 const retryDelay: duration = 1s

@@ -15,6 +15,9 @@ type FenceEvent = {
   at: int
 }
 
+/// Whether the result of `action` answers a request for `requested`.
+fn alsoAnswers(action: text, requested: text): bool = action == requested or action == "off" and requested == "reboot"
+
 fn inOrder(events: set<FenceEvent>): list<FenceEvent> = [e for e in events by e.number, e.at]
 
 /// The latest `most` successes and the latest `most` failures. Repeated failures of the same action on the same target take one entry.

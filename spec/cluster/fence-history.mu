@@ -8,7 +8,7 @@
 use totem/types: Regular, SyncDone
 use cluster/messages: Announce, Announced, FencingOrdered, ApplyRequest
 use cluster/fence-events: FenceEvent, FenceMethod, retained
-use cluster/fence-scheduler: FencingFailed
+use cluster/fence-scheduler: FencingFailed, UnfencingOverruled
 use cluster/fencer: FencingOver, QueryTopology, selfReset
 
 /// Asks the runtime to set an event's time. `EventDated` is the answer.
@@ -17,6 +17,7 @@ signal EventDated(event: FenceEvent)
 
 /// `Rebooted`: the node was rebooted although the request was for off. `AllFailed`: every member tried and failed. `Interrupted`: a new
 /// ring includes the target before the result is known. The request is not repeated there, because that could fence the target twice.
+/// An unfencing is interrupted by any new ring, and by a fencing of its target.
 type FenceOutcome = AsOrdered | Rebooted | AllFailed | Interrupted
 /// To the runtime: the outcome of a request that an operator made on this node.
 signal FenceAnswer(node: Node, outcome: FenceOutcome)
@@ -33,20 +34,29 @@ machine FenceHistory {
     origins: map<Node, Node> = {}
     /// The same, as it was when this node's own attempt began. An attempt can outlast the ring.
     attempted: map<Node, Node> = {}
+    /// Like `origins`, for requests to unfence.
+    unfencingOrigins: map<Node, Node> = {}
     /// For each target, the action for which an operator on this node is waiting.
     awaited: map<Node, text> = {}
   }
 
   on Regular(members) {
     origins := origins - members
-    for node in keys(awaited) & members { conclude(node, Interrupted) }
+    unfencingOrigins := {}
+    for node, action in awaited {
+      if node in members or action == "on" { conclude(node, Interrupted) }
+    }
+  }
+  on UnfencingOverruled(node) {
+    unfencingOrigins := unfencingOrigins - { node }
+    if get(awaited, node) == Some("on") { conclude(node, Interrupted) }
   }
   on SyncDone {
     if events != {} { emit Announce(msg: FenceHistorySync(events)) }
   }
 
   on FencingOrdered(node, request, origin) {
-    origins[node] := origin
+    if request.action == "on" { unfencingOrigins[node] := origin } else { origins[node] := origin }
     if origin == self { awaited[node] := request.action }
   }
   on QueryTopology(node) { attempted := attempted - { node } + origins & { node } }
@@ -56,11 +66,13 @@ machine FenceHistory {
     if selfReset in succeeded {
       record(node, "reboot", get(attempted, node), ByWatchdog, true)
     } else {
-      record(node, action, get(attempted, node), ByDevice, true)
+      record(node, action, get(if action == "on" then unfencingOrigins else attempted, node), ByDevice, true)
     }
   }
   on FencingFailed(node, action, fencers) {
-    if fencers[0] == self { record(node, action, get(origins, node), ByDevice, false) }
+    if fencers[0] == self {
+      record(node, action, get(if action == "on" then unfencingOrigins else origins, node), ByDevice, false)
+    }
     origins := origins - { node }
   }
   on ApplyRequest(order, from) {
@@ -95,7 +107,14 @@ machine FenceHistory {
       FenceHistorySync(theirs) => merge(theirs)
       FencingEnded(event) => {
         merge({ event })
-        when event.action != "on" else "operators do not request unfencing"
+        unfencingOrigins := unfencingOrigins - { event.target }
+        if get(awaited, event.target) == Some("on") {
+          conclude(
+            event.target,
+            if event.action != "on" then Interrupted else if event.done then AsOrdered else AllFailed
+          )
+        }
+        when event.action != "on" else "an unfencing answers no request to fence"
         if event.done { origins := origins - { event.target } }
         let undone = event.action == "reboot" and get(awaited, event.target) == Some("off")
         conclude(event.target, if not event.done then AllFailed else if undone then Rebooted else AsOrdered)

@@ -10,7 +10,22 @@ use policy/state: SchedulerState, stopped
 /// - `actions`: the actions in the agent's metadata; `None` if the metadata call did not complete.
 /// - `elsewhere`: its `plug` or `port` parameter (or the one named by `pcmk_host_argument`) names a node other than the target.
 /// - `unfences`: it provides unfencing.
-type Device = { name: text, check: text?, listed: bool?, actions: set<text>?, elsewhere: bool, unfences: bool }
+/// - `automatic`: the metadata marks `on` as `automatic`, as that of a storage switch does.
+/// - `onTarget`: the actions that the metadata marks as `on_target`.
+/// - `remapped`: the values of `pcmk_ACTION_action`, by action.
+/// - `onTimeout`: `pcmk_on_timeout`, in milliseconds.
+type Device = {
+  name: text,
+  check: text?,
+  listed: bool?,
+  actions: set<text>?,
+  elsewhere: bool,
+  unfences: bool,
+  automatic: bool = false,
+  onTarget: set<text>? = None,
+  remapped: map<text, text>? = None,
+  onTimeout: int? = None
+}
 
 /// A `fencing-level` whose `selector` matches the target. `byName`: it matches by the node's exact name.
 type Level = { index: int, selector: text, byName: bool, devices: list<text> }
@@ -41,6 +56,30 @@ fn usersOf(work: SchedulerState, name: text): set<int> {
 fn barredOn(work: SchedulerState, host: int): set<text> =
   { e.name for e in work.cib.resources where e.class == "stonith" and host not in usersOf(work, e.name) }
 
+/// Whether the device only isolates a node, which keeps running. Nothing but unfencing may switch it on again.
+fn isFabric(device: Device): bool = device.unfences or device.automatic
+
+fn declares(device: Device, action: text): bool = action in device.actions ?? {}
+/// An agent without metadata may have any action.
+fn maySupport(device: Device, action: text): bool = size(device.actions ?? {}) == 0 or declares(device, action)
+
+/// Whether only the target itself may make this call. An agent that cannot reboot gets `off` instead.
+fn needsTarget(device: Device, action: text): bool {
+  let restricted: set<text> = device.onTarget ?? {}
+  let switchesOff = action == "poweroff" or action == "reboot" and not maySupport(device, action)
+  return action != "list" and action != "status" and action in restricted or switchesOff and "off" in restricted
+}
+
+/// Whether a reboot through several devices ends with `on` for this one. Without metadata it may be a fabric device, and stays off.
+fn isRestored(device: Device): bool {
+  let remapped: map<text, text> = device.remapped ?? {}
+  return
+    declares(device, "on")
+      and not isFabric(device)
+      and not needsTarget(device, "on")
+      and get(remapped, "reboot") != Some("off")
+}
+
 /// The device's `pcmk_host_check`, with Pacemaker's default. An agent without metadata is assumed to support `list`.
 fn checkOf(device: Device): text {
   let actions = device.actions ?? { "list" }
@@ -65,11 +104,26 @@ fn queriesOf(level: list<Device>): list<Call> =
     where checkOf(d) in { "dynamic-list", "status" }
   ]
 
-/// The usable levels, lowest first. Without a topology, each device is its own level. Unfencing uses all devices that provide it.
-fn levelsOf(topology: Topology, action: text): list<list<Device>> {
-  let able = [d for d in topology.devices where mayReach(d)]
-  let unfencers = [d for d in able where d.unfences]
-  if action == "on" and unfencers != [] { return [unfencers] }
+/// Whether a device that has never answered `list` is asked for the target's `status` instead.
+fn fallsBackOnStatus(device: Device): bool = device.check == None and maySupport(device, "status")
+
+fn ableTo(topology: Topology, action: text): list<Device> =
+  [d for d in topology.devices where mayReach(d) and (action != "on" or maySupport(d, "on"))]
+
+/// The devices that have to unfence the target.
+fn unfencersOf(topology: Topology): list<Device> = [d for d in ableTo(topology, "on") where isFabric(d)]
+
+/// The usable levels, lowest first. A running node needs no power, so its unfencing uses only the fabric devices, if there are any.
+fn levelsOf(topology: Topology, action: text): list<list<Device>> =
+  if action == "on" and unfencersOf(topology) != [] then [unfencersOf(topology)] else configuredLevels(topology, action)
+
+/// The levels for an operator's unfencing, which also restores the power: each is followed by the remaining fabric devices.
+fn restoringLevelsOf(topology: Topology): list<list<Device>> =
+  [l + [d for d in unfencersOf(topology) where d not in l] for l in configuredLevels(topology, "on")]
+
+/// Without a topology, each device is its own level.
+fn configuredLevels(topology: Topology, action: text): list<list<Device>> {
+  let able = ableTo(topology, action)
   if topology.levels == [] { return [[d] for d in able] }
   let named = { d.name: d for d in able }
   return [
@@ -92,5 +146,5 @@ fn callsOf(level: list<Device>, action: text): list<Call> {
     return [Call(device: d.name, action: action, required: true) for d in level]
   }
   let off = [Call(device: d.name, action: "off", required: true) for d in level]
-  return off + [Call(device: d.name, action: "on", required: false) for d in level where not d.unfences]
+  return off + [Call(device: d.name, action: "on", required: false) for d in level where isRestored(d)]
 }

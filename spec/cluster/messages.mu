@@ -15,7 +15,7 @@ use cluster/edits: Edit, EditLog
 use cluster/fence-events: FenceEvent
 use cluster/attribute-values: AttributeSnapshot, AttributeUpdate, AttributeValue, withAttributes
 use cluster/fence-levels: Call
-use cluster/fencer: Request
+use cluster/fencer: Request, SwitchOn
 use cluster/peers: Absence
 use cluster/recovery: RecoveryHint
 use cluster/remote-messages: RemoteReport, Directive, RemoteSession
@@ -105,8 +105,10 @@ type ClusterRequest as "Order" =
   | FailResource(resource: text, node: Node)
   // The operator confirms that the node is powered off, as with `stonith_admin --confirm`.
   | ConfirmFenced(node: Node)
-  // Fences a node. `action` is reboot or off.
+  // Fences a node. `action` is reboot, off, or on for unfencing.
   | Fence(node: Node, action: text)
+  // The same without the delays of the devices.
+  | FenceAtOnce(node: Node, action: text)
   // The sender wants to shut down, so its resources must move or stop.
   | RequestShutdown as "Retire"
   // Changes nothing. Its acknowledgement shows that all members have processed every earlier message.
@@ -204,6 +206,13 @@ type ControllerMessage as "CibWord" =
   | CallsInFlight(ring: Ring, satellites: set<Node>)
   // The result of the sender's attempt to unfence `node`.
   | Unfenced(node: Node, done: bool)
+  // The sender could not complete the unfencing of `node`, and another member has its turn.
+  | UnfencingPassed(ring: Ring, node: Node, succeeded: set<Call>)
+  // Calls of `on` (see `fencer/consent`): a proposal, a member's consent, the end of the sender's calls, and those of earlier rings.
+  | SwitchOnProposed(ring: Ring, call: SwitchOn)
+  | SwitchOnConsent(ring: Ring, call: SwitchOn)
+  | SwitchOnEnded(node: Node)
+  | SwitchOnsInFlight(ring: Ring, calls: set<SwitchOn>)
   // The time in seconds, from the member with the lowest id. The scheduler never reads a local clock.
   | ClockTick as "Ticks"(now: int)
   // The startup timeout has expired: the cluster stops waiting for nodes that have not joined.
@@ -230,7 +239,8 @@ signal AgentExited as "Ended"(job: Job, ending: AgentResult)
 signal SettlingRequested as "Settles"(job: Job)
 /// At startup: a probe for each resource that the previous daemon may have left active. The value is true if the resource ran with
 /// other parameters than the stored CIB has.
-signal Inherited(probes: map<Job, bool>)
+/// `sameBoot`: the machine has not been reset since.
+signal Inherited(probes: map<Job, bool>, sameBoot: bool = false)
 /// Asks the runtime how the configured parameters of the job's resource differ from those of its start (see `cluster/reload`).
 signal CompareParameters(job: Job)
 /// The answer to `CompareParameters`: `Same`, `Reloadable` or `Restarting`.

@@ -5,8 +5,11 @@
 ///
 /// - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
 /// - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
-///   operator confirms the fencing of a node only if it is off.
-/// - While a node reboots a target through several devices, at most one other attempt to do so overlaps with it.
+///   operator confirms the fencing of a node only if it is off, and unfences a node only if it runs no resources.
+/// - A device that isolates a node without resetting it says so: by `automatic` or `on_target`, by the lack of `on`, by
+///   `pcmk_reboot_action=off`, or by `provides=unfencing`. An agent's own `reboot` resets the node.
+/// - A call of `on` has no effect after its timeout. If its caller is lost, a daemon that has consented to the call is in each ring that
+///   fences the same target until then (see `cluster/fencer/consent`).
 /// - A machine that the nodelist no longer has is off before the other nodes restart (see `cluster/identity`).
 /// - Watchdogs work as `cluster/watchdog` assumes.
 /// - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
@@ -32,7 +35,7 @@ type Activity = map<Role, set<Node>>
 /// A resource has taken a role on the emitting machine. `most` is 1 for a primitive, and otherwise `clone-max` or `promoted-max`.
 signal Activated(role: Role, most: int)
 signal Deactivated(role: Role)
-/// A machine loses its power or is isolated; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
+/// A machine loses its power; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
 signal PoweredOff(machine: Node)
 signal PoweredOn(machine: Node)
 
@@ -106,11 +109,19 @@ monitor ChangesKept {
   }
 }
 
-// ---------------------------------------------------------------- 3. Fenced means off
+// ---------------------------------------------------------------- 3. A fenced node stays off or isolated
+
+/// Fabric devices have cut all paths of a machine to its storage, or have restored one. The machine keeps running. `clean`: it has
+/// rejoined the cluster since it was fenced.
+signal Isolated(machine: Node)
+signal Reconnected(machine: Node, clean: bool)
 
 monitor FencedIsOff {
   state {
     off: set<Node> = {}
+    isolated: set<Node> = {}
+    /// The machines that count as fenced only because they are isolated.
+    confined: set<Node> = {}
     /// For each fencer, the targets for which it has called a device. `survivors` holds those that have not been off since.
     targets: map<Node, set<Node>> = {}
     survivors: map<Node, set<Node>> = {}
@@ -122,12 +133,22 @@ monitor FencedIsOff {
   }
   on PoweredOff(machine) at node {
     off := off + { machine }
+    confined := confined - { machine }
     survivors := { n: alive - { machine } for n, alive in survivors }
   }
   on PoweredOn(machine) at node { off := off - { machine } }
+  on Isolated(machine) at node { isolated := isolated + { machine } }
+  on Reconnected(machine, clean) at node {
+    assert staysIsolated: clean or machine not in confined
+    isolated := isolated - { machine }
+    confined := confined - { machine }
+  }
   on FencingOver(node: target, action, done, succeeded) at node {
     let hit = (get(targets, node) ?? {}) - (get(survivors, node) ?? {})
-    assert reallyOff: not done or action == "on" or target in hit + off or selfReset in succeeded
+    if done and action != "on" and target not in hit + off and selfReset not in succeeded {
+      assert reallyOff: target in isolated
+      confined := confined + { target }
+    }
     targets[node] := (get(targets, node) ?? {}) - { target }
   }
   on crash at node {

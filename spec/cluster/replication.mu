@@ -126,7 +126,7 @@ fn edited(cluster: Cluster, edit: Edit): list<Cluster> = match edit.content {
 
 /// Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
 fn isPerishable(order: ClusterRequest): bool =
-  order is LeaseTicket(_, _, _) or order is ConfirmFenced(_) or order is Fence(_, _)
+  order is LeaseTicket(_, _, _) or order is ConfirmFenced(_) or order is Fence(_, _) or order is FenceAtOnce(_, _)
 
 fn needsQuorum(order: ClusterRequest): bool = not (order == RequestShutdown or order == Barrier or order is CleanUp(_))
 

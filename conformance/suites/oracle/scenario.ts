@@ -42,7 +42,7 @@ export const hostNames: readonly string[] = ['op1', 'op2', 'op3']
 export const resourceIds = /\b[pgc]\d\b/g
 
 /** Pacemaker must not throttle on a busy machine, since that changes which actions an aborted transition has begun. */
-const labOptions: Pairs = {
+export const labOptions: Pairs = {
   'dc-deadtime': '5s',
   'load-threshold': '0%',
   'node-action-limit': 50,

@@ -6,6 +6,7 @@ import { cannotRun, inLabs, obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { acceptedAs } from './accepted.ts'
 import { describe } from './describe.ts'
+import { type DeviceResult, playDevices } from './devices/play.ts'
 import { drawScenario } from './draw.ts'
 import { type Difference, Pair } from './pair.ts'
 import type { Scenario } from './scenario.ts'
@@ -16,6 +17,8 @@ interface Settings {
   readonly steps: number
   /** The seeds of the only scenarios to play. */
   readonly only: readonly number[] | undefined
+  /** The seeds of the scenarios with fence devices. */
+  readonly devices: readonly number[]
   readonly labs: number
   readonly replays: number
   readonly shrinkSeconds: number
@@ -62,11 +65,12 @@ export async function oracle(): Promise<SuiteResult> {
     { length: settings.labs },
     (_, at) => new Pair(path.join(folder, `pair${at + 1}`), settings.checkout),
   )
+  const devices = playDevices(settings.devices, folder, settings.checkout)
   await inLabs(pairs, pairs.length, async pair => {
     await work(pair, settings, tally).catch((error: Error) => errors.push(error.message))
     await pair.close()
   })
-  const result = resultOf(tally, settings, errors)
+  const result = resultOf(tally, settings, errors, await devices)
   if (result.failures.length > 0 || process.env.MUSTER_KEEP)
     return { ...result, told: [...(result.told ?? []), `journals, agent calls and logs are in ${folder}`] }
   rmSync(folder, { recursive: true })
@@ -79,9 +83,16 @@ function settingsOf(env: NodeJS.ProcessEnv): Settings {
     return Number(text)
   }
   const setting = (name: string, usual: number): number => count(name, env[name] ?? String(usual))
-  const only = env.MUSTER_SCENARIOS?.split(',').map(one => count('each of MUSTER_SCENARIOS', one))
+  const named = env.MUSTER_SCENARIOS?.split(',')
+  const seedsOf = (devices: boolean): number[] | undefined =>
+    named
+      ?.filter(one => one.startsWith('d') === devices)
+      .map(one => count('each of MUSTER_SCENARIOS', one.replace(/^d/, '')))
+  const [only, seed] = [seedsOf(false), setting('MUSTER_SEED', 1)]
+  const length = Math.min(setting('MUSTER_DEVICES', env.MUSTER_NIGHTLY ? 200 : 6), 10_000)
   return {
-    seed: setting('MUSTER_SEED', 1),
+    seed,
+    devices: seedsOf(true) ?? Array.from({ length }, (_, at) => seed * 10_000 + at),
     steps: setting('MUSTER_STEPS', env.MUSTER_NIGHTLY || only ? 1500 : 30),
     only,
     labs: Math.max(1, Math.min(setting('MUSTER_LABS', 2), only?.length ?? Infinity)),
@@ -134,14 +145,19 @@ function resultOf(
   { steps, scenarios, findings, unrepeated }: Tally,
   settings: Settings,
   errors: readonly string[],
+  devices: DeviceResult,
 ): SuiteResult {
   const all = [...findings]
   const open = all.filter(([, one]) => !one.isAccepted)
   const late = all.filter(([, one]) => one.firstAt > steps - lateSteps)
   return {
     suite: 'oracle',
-    played: scenarios,
-    matched: scenarios - errors.length - new Set(open.flatMap(([, one]) => one.seeds)).size,
+    played: scenarios + settings.devices.length,
+    matched:
+      scenarios +
+      Math.max(0, settings.devices.length - devices.failures.length) -
+      errors.length -
+      new Set(open.flatMap(([, one]) => one.seeds)).size,
     looks: steps,
     leftOut: [],
     told: [
@@ -150,9 +166,11 @@ function resultOf(
         ([kind, one]) =>
           `${one.isAccepted ? 'accepted' : 'differs'}: ${kind} (first at step ${one.firstAt}; scenarios ${one.seeds.join(', ')})`,
       ),
+      ...devices.told,
       ...unrepeated.map(one => `not repeated by a replay: ${one}`),
     ],
     failures: [
+      ...devices.failures,
       ...errors.map(error => ({ name: 'a lab failed', lines: [error] })),
       ...open.map(([kind, { difference }]) => ({
         name: `${kind} (MUSTER_SCENARIOS=${difference.scenario.seed} plays it again)`,

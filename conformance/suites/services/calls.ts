@@ -36,7 +36,6 @@ const permitted: readonly { readonly name: RegExp; readonly when: Relation }[] =
   { name: /^OCF_RESKEY_CRM_meta_(start_planned|recoveries_left)$/, when: onlyOurs },
   // Earlier releases document both. The shell library of the agents reads an unset interval as 0.
   { name: /^OCF_RESKEY_CRM_meta_interval$/, when: (ours, theirs) => ours === '0' && theirs === undefined },
-  { name: /^nodeid$/, when: onlyOurs },
 ]
 
 /** Parses /var/log/agent-calls of a host. */

@@ -60,6 +60,10 @@ export function resources(fencing = true): Setup {
             actions: null,
             elsewhere: false,
             unfences: false,
+            automatic: false,
+            onTarget: null,
+            remapped: null,
+            onTimeout: null,
           })
           const topology = rec({ levels: new List([]), devices: List.of(power) })
           sim.clock.at(sim.clock.now(), () =>
@@ -71,7 +75,7 @@ export function resources(fencing = true): Setup {
           sim.clock.at(sim.clock.now() + 30, () => {
             if (sim.up(victim)) sim.crash(victim, 'now')
             running.delete(victim)
-            sim.signal(node, rec({ kind: 'Shot', device, node: victim, done: true }))
+            sim.signal(node, rec({ kind: 'Shot', device, node: victim, done: true, inconclusive: false }))
           })
         }
       }

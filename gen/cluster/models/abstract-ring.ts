@@ -318,7 +318,18 @@ export const KillAllShape: RecordShape = { kind: 'record', name: 'KillAll', tag:
 
 export const KillShape: RecordShape = { kind: 'record', name: 'Kill', tag: true, fields: [] }
 
-const Device$ = maker<Device>('name', 'check', 'listed', 'actions', 'elsewhere', 'unfences')
+const Device$ = maker<Device>(
+  'name',
+  'check',
+  'listed',
+  'actions',
+  'elsewhere',
+  'unfences',
+  'automatic',
+  'onTarget',
+  'remapped',
+  'onTimeout',
+)
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
 const PoweredOn$ = maker<PoweredOn>('kind', 'machine')
@@ -346,7 +357,7 @@ const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total
 const SyncDone$ = maker<SyncDone>('kind', 'ring')
 const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
 const Switch$ = maker<Switch>('kind', 'node')
-const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
+const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
 const Dark$ = maker<Dark>('kind')
 
 /**
@@ -357,9 +368,13 @@ export const working: Device = Device$({
   name: 'switch',
   check: null,
   listed: true,
-  actions: null,
+  actions: setOf<string>(['off', 'on', 'reboot']),
   elsewhere: false,
   unfences: false,
+  automatic: false,
+  onTarget: null,
+  remapped: null,
+  onTimeout: null,
 })
 
 export const devices: List<Device> = List.of<Device>(
@@ -906,7 +921,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/abstract-ring',
-  hash: '1feb99b5d9a9d8f30f13b377ab52aa9512075986ec9ea446b16fcea8aa5d898e',
+  hash: 'ea721681c33bf1171aa239ca18f8d74921f05e0ba12c501e7a4cbe86439e299e',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -1092,6 +1107,7 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
       device,
       node,
       done: device === 'foreign' && action !== 'list' || device === 'spare' && has(config.unwired, self),
+      inconclusive: false,
     }))
   }
 }
@@ -1109,13 +1125,13 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   if (x.asked(13, config.slow)) {
     x.arm(tells(node), 1000)
   } else {
-    x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
+    x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
   }
 }
 
 /** spec/cluster/models/abstract-ring.mu:334 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
-  x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true }))
+  x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
 }
 
 /** spec/cluster/models/abstract-ring.mu:336 */
@@ -1214,7 +1230,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/abstract-ring',
-  hash: '030e8a552c434f9704eae0852d2c04a56b6ba813cd5626e0a78ff15d3ad57ba1',
+  hash: '91017ab02ced48de3f7c5f1090b48587429809a2e168bde1e3c6622e299c62bd',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,

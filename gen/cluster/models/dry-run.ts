@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'c495acdd4e25000f56424893950957bc30626bd2003c173de2f2914c9658c8bd',
+  hash: '0f0230f0c4e14436aca13df916144716adce4cfb00f696788fde18c1d28bf5d0',
   config: settings.fields,
   phases: [],
   state: rules.state,

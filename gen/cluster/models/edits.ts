@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '8033a591fa780337f6be4cdeded5fc8ea7dc4675add33c16f5901f0584a48364',
+  hash: '86d848779d8315f038e1df3d8f58f0e7e9bbf382d8ea9bd382733e99fb366b22',
   config: settings.fields,
   phases: [],
   state: rules.state,

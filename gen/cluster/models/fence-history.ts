@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '6e1ff09e2a40144fc9a597bb19a6a30ed9f74173398c4259ff9e69322b1be83f',
+  hash: '7160b79524715405f4b3dafdf2626d57d4bb9f14d7a09a8884ab9425c44cbff2',
   config: settings.fields,
   phases: [],
   state: rules.state,

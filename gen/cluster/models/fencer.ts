@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, emptySet, has, union, without } from '../../../src/core/ops.ts'
+import { alter, concat, emptySet, has, subset, union, without } from '../../../src/core/ops.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
   type Reaction,
@@ -14,10 +14,10 @@ import {
   ignoring,
   takeStep,
 } from '../../../src/core/reduce.ts'
-import type { RecordShape } from '../../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
+import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
-import type { Call, Device, Level, Topology } from '../../cluster/fence-levels.ts'
+import { type Call, type Device, DeviceShape, type Level, type Topology } from '../../cluster/fence-levels.ts'
 import {
   type CallRevoked,
   CallRevokedShape,
@@ -46,7 +46,16 @@ import {
   TargetRunsShape,
 } from '../../cluster/fencer.ts'
 import { working } from '../../cluster/models/abstract-ring.ts'
-import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../../cluster/properties.ts'
+import {
+  type Isolated,
+  IsolatedShape,
+  type PoweredOff,
+  PoweredOffShape,
+  type PoweredOn,
+  PoweredOnShape,
+  type Reconnected,
+  ReconnectedShape,
+} from '../../cluster/properties.ts'
 import { type Regular, RegularShape, type Ring } from '../../totem/types.ts'
 
 /**
@@ -80,6 +89,23 @@ export type TakeTurn = Rec & { readonly kind: 'TakeTurn' }
 /** spec/cluster/models/fencer.mu:165 */
 export type Merge = Rec & { readonly kind: 'Merge' }
 
+/**
+ * `Supply` is a power switch. The others are storage switches, each of which shows in another way that it must stay off.
+ * (spec/cluster/models/fencer.mu:206)
+ */
+export type Ability = 'Supply' | 'Provides' | 'Automatic' | 'OnTarget' | 'LacksOn' | 'RebootsByOff' | 'NoMetadata'
+
+/**
+ * Environment input: node 2 has two paths to its storage, and its level may also have a switch for one of its two power supplies.
+ * (spec/cluster/models/fencer.mu:223)
+ */
+export type Wire = Rec & {
+  readonly kind: 'Wire'
+  readonly left: Ability
+  readonly right: Ability
+  readonly supply: boolean
+}
+
 export const FlapShape: RecordShape = { kind: 'record', name: 'Flap', tag: true, fields: [] }
 
 export const RefuseShape: RecordShape = { kind: 'record', name: 'Refuse', tag: true, fields: [] }
@@ -102,6 +128,31 @@ export const TakeTurnShape: RecordShape = { kind: 'record', name: 'TakeTurn', ta
 
 export const MergeShape: RecordShape = { kind: 'record', name: 'Merge', tag: true, fields: [] }
 
+export const AbilityShape: EnumShape = {
+  kind: 'enum',
+  name: 'Ability',
+  cases: [
+    { name: 'Supply', fields: [] },
+    { name: 'Provides', fields: [] },
+    { name: 'Automatic', fields: [] },
+    { name: 'OnTarget', fields: [] },
+    { name: 'LacksOn', fields: [] },
+    { name: 'RebootsByOff', fields: [] },
+    { name: 'NoMetadata', fields: [] },
+  ],
+}
+
+export const WireShape: RecordShape = {
+  kind: 'record',
+  name: 'Wire',
+  tag: true,
+  fields: [
+    { name: 'left', shape: AbilityShape },
+    { name: 'right', shape: AbilityShape },
+    { name: 'supply', shape: { kind: 'bool' } },
+  ],
+}
+
 const acts$ = maker<Acts>('kind', 'action')
 const answers$ = maker<Named>('kind')
 const replies$ = maker<Named>('kind')
@@ -109,17 +160,47 @@ const Rejoined$ = maker<Rejoined>('kind', 'node', 'restarted')
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
 const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
-const Shot$ = maker<Shot>('kind', 'device', 'node', 'done')
+const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
 const TargetRuns$ = maker<TargetRuns>('kind', 'node')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Regular$ = maker<Regular>('kind', 'ring', 'members')
-const Request$ = maker<Request>('name', 'action', 'timeout', 'delay', 'barred', 'succeeded')
+const Request$ = maker<Request>(
+  'name',
+  'action',
+  'timeout',
+  'delay',
+  'barred',
+  'succeeded',
+  'undelayed',
+  'restoring',
+  'othersTried',
+  'needsConsent',
+)
 const FencingWanted$ = maker<FencingWanted>('kind', 'node', 'request')
 const Refuse$ = maker<Refuse>('kind')
 const PoweredOff$ = maker<PoweredOff>('kind', 'machine')
 const PoweredOn$ = maker<PoweredOn>('kind', 'machine')
 const SupplySwitched$ = maker<SupplySwitched>('kind', 'device')
 const SwitchSupply$ = maker<SwitchSupply>('kind', 'device', 'action')
+const switches$ = maker<SwitchesTimer>('kind', 'device', 'action')
+const Isolated$ = maker<Isolated>('kind', 'machine')
+const Reconnected$ = maker<Reconnected>('kind', 'machine', 'clean')
+
+export const fabricAbilities: SortedSet<Ability> = setOf<Ability>(
+  ['Provides', 'Automatic', 'OnTarget', 'LacksOn', 'RebootsByOff', 'NoMetadata'],
+)
+
+/** spec/cluster/models/fencer.mu:208 */
+export function deviceWith(name2: string, ability: Ability): Device {
+  const device = alter(working, { name: name2 })
+  if (ability === 'Supply') return device
+  if (ability === 'Provides') return alter(device, { unfences: true })
+  if (ability === 'Automatic') return alter(device, { automatic: true })
+  if (ability === 'OnTarget') return alter(device, { onTarget: setOf<string>(['on']) })
+  if (ability === 'LacksOn') return alter(device, { actions: setOf<string>(['off']) })
+  if (ability === 'RebootsByOff') return alter(device, { remapped: mapOf<string, string>([['reboot', 'off']]) })
+  return alter(device, { actions: null })
+}
 
 export interface SwitchesConfig {}
 
@@ -266,7 +347,7 @@ function onActs(x: SwitchesWork, { action }: Acts): void {
 /** spec/cluster/models/fencer.mu:78 */
 function onAnswers(x: SwitchesWork): void {
   const { state } = x
-  x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked }))
+  x.emit(Shot$({ kind: 'Shot', device: state.called, node: 2, done: state.worked, inconclusive: false }))
 }
 
 /** spec/cluster/models/fencer.mu:79 */
@@ -319,6 +400,10 @@ function install(x: SwitchesWork): void {
         delay: 5000,
         barred: emptySet<string>(),
         succeeded: emptySet<Call>(),
+        undelayed: false,
+        restoring: false,
+        othersTried: null,
+        needsConsent: false,
       }),
     }))
   }
@@ -381,7 +466,7 @@ export const Switches: Machine<SwitchesConfig, SwitchesState, {
   kind: 'machine',
   name: 'Switches',
   module: 'cluster/models/fencer',
-  hash: '57510bf9fec093319c776f90156314bf6e6999a907edd4ff6b261f0b1985e05d',
+  hash: '282cf71632d1f85b7866c2d2b93f42a9489265396dc3366f7b6f485486ebb141',
   config: settingsOfSwitches.fields,
   phases: [],
   state: rulesOfSwitches.state,
@@ -487,7 +572,7 @@ export const Levels: Machine<LevelsConfig, LevelsState> = {
   kind: 'monitor',
   name: 'Levels',
   module: 'cluster/models/fencer',
-  hash: '581ac31d3136c05d2448977b070ec7f8bc4a6e8bbc33b530913e8859ff3c94d8',
+  hash: '65ff4e301cc521f6c0a909c2753e48cab3bb946fc58ba852bccf3e4706ff028b',
   config: settingsOfLevels.fields,
   phases: [],
   state: rulesOfLevels.state,
@@ -582,7 +667,7 @@ export const DelayedBoard: Machine<DelayedBoardConfig, DelayedBoardState, {
   kind: 'machine',
   name: 'DelayedBoard',
   module: 'cluster/models/fencer',
-  hash: 'd80913f36d60fd2ad4eed6d377fed436b75ff1fb10049301a9f111b142ad2e2f',
+  hash: '1cb094e37d22c4eb23e52b9638a0ad0819ead61fbd1473c63f2f97c3b833f091',
   config: settingsOfDelayedBoard.fields,
   phases: [],
   state: rulesOfDelayedBoard.state,
@@ -680,7 +765,7 @@ export const Supplies: Machine<SuppliesConfig, SuppliesState, {
   kind: 'machine',
   name: 'Supplies',
   module: 'cluster/models/fencer',
-  hash: '16d914312da054b1d96d50851f7bdfd4d2a7567da9a787a9a5366ab6e2fc6114',
+  hash: '12586cf9d03985f956dce492c0c37ae876a1efdeb33a98339fb6dbf3cc9c346a',
   config: settingsOfSupplies.fields,
   phases: [],
   state: rulesOfSupplies.state,
@@ -742,6 +827,10 @@ function onTakeTurn(x: SupplyClientWork): void {
     delay: 0,
     barred: emptySet<string>(),
     succeeded: emptySet<Call>(),
+    undelayed: false,
+    restoring: false,
+    othersTried: null,
+    needsConsent: false,
   })
   x.emit(FencingWanted$({ kind: 'FencingWanted', node: 3, request }))
 }
@@ -771,7 +860,7 @@ function onShootOfSupplyClient(x: SupplyClientWork, { device, action }: Shoot): 
 
 /** spec/cluster/models/fencer.mu:181 */
 function onSupplySwitched(x: SupplyClientWork, { device }: SupplySwitched): void {
-  x.emit(Shot$({ kind: 'Shot', device, node: 3, done: true }))
+  x.emit(Shot$({ kind: 'Shot', device, node: 3, done: true, inconclusive: false }))
 }
 
 const settingsOfSupplyClient: Settings<SupplyClientConfig> = {
@@ -798,7 +887,7 @@ export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   kind: 'machine',
   name: 'SupplyClient',
   module: 'cluster/models/fencer',
-  hash: '09fe6c1e8eb139b031d8f01febd674d5f81e7f4a29582c2bbadc190ff934ef1a',
+  hash: 'd0dd89417f30ad90567b9b1a5064d5b3a9c339ab82c57590d04ca19acf2b7c8b',
   config: settingsOfSupplyClient.fields,
   phases: [],
   state: rulesOfSupplyClient.state,
@@ -813,4 +902,182 @@ export const SupplyClient: Machine<SupplyClientConfig, SupplyClientState, {
   initial: (context, kept) => firstState(rulesOfSupplyClient, context, kept),
   step: (context, state, input, watch) => takeStep(rulesOfSupplyClient, context, state, input, watch),
   quick: quickStep(rulesOfSupplyClient, copyOfSupplyClient),
+}
+
+export interface FabricConfig {}
+
+export interface FabricState {
+  readonly level: List<Device>
+  readonly closed: SortedSet<string>
+  readonly failing: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type FabricGiven = Given<FabricConfig>
+type FabricReading = Reading<FabricConfig, FabricState>
+type FabricWork = Work<FabricConfig, FabricState>
+
+type SwitchesTimer = Rec & { readonly kind: 'switches'; readonly device: string; readonly action: string }
+const switches = (device: string, action: string): SwitchesTimer => switches$({ kind: 'switches', device, action })
+
+/** The state before `start`. */
+function freshOfFabric(): FabricState {
+  return {
+    level: List.of<Device>(),
+    closed: emptySet<string>(),
+    failing: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfFabric(state: FabricState): Open<FabricState> {
+  return {
+    level: state.level,
+    closed: state.closed,
+    failing: state.failing,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfFabric(name: string): Reaction<FabricWork> {
+  return match<string, Reaction<FabricWork>>(name)
+    .with('start', () => () => {})
+    .with('Wire', () => (x, { body }) => onWire(x, body as Wire))
+    .with('TakeTurn', () => x => onTakeTurnOfFabric(x))
+    .with('Survey', () => (x, { body }) => onSurveyOfFabric(x, body as Survey))
+    .with('Shoot', () => (x, { body }) => onShootOfFabric(x, body as Shoot))
+    .with('Refuse', () => x => onRefuseOfFabric(x))
+    .with('switches', () => (x, { body }) => onSwitches(x, body as SwitchesTimer))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fencer.mu:233 */
+function onWire(x: FabricWork, { left, right, supply }: Wire): void {
+  const { state } = x
+  state.level = x.wrote(
+    0,
+    concat(
+      List.of<Device>(deviceWith('left', left), deviceWith('right', right)),
+      supply ? List.of<Device>(deviceWith('supply', 'Supply')) : List.of<Device>(),
+    ),
+  )
+}
+
+/** spec/cluster/models/fencer.mu:237 */
+function onTakeTurnOfFabric(x: FabricWork): void {
+  x.emit(FencingWanted$({
+    kind: 'FencingWanted',
+    node: 2,
+    request: Request$({
+      name: 'b',
+      action: 'reboot',
+      timeout: 1000,
+      delay: 0,
+      barred: emptySet<string>(),
+      succeeded: emptySet<Call>(),
+      undelayed: false,
+      restoring: false,
+      othersTried: null,
+      needsConsent: false,
+    }),
+  }))
+}
+
+/** spec/cluster/models/fencer.mu:243 */
+function onSurveyOfFabric(x: FabricWork, { node }: Survey): void {
+  const { state } = x
+  const levels = List.of<Level>(
+    Level$({ index: 1, selector: 'b', byName: true, devices: new List<string>(state.level.items.map(d => d.name)) }),
+  )
+  x.emit(Surveyed$({ kind: 'Surveyed', node, topology: Topology$({ levels, devices: state.level }) }))
+}
+
+/** spec/cluster/models/fencer.mu:247 */
+function onShootOfFabric(x: FabricWork, { device, action }: Shoot): void {
+  x.arm(switches(device, action), 1000)
+}
+
+/** spec/cluster/models/fencer.mu:248 */
+function onRefuseOfFabric(x: FabricWork): void {
+  const { state } = x
+  state.failing = x.wrote(1, true)
+}
+
+/** spec/cluster/models/fencer.mu:249 */
+function onSwitches(x: FabricWork, { device, action }: SwitchesTimer): void {
+  const { state } = x
+  if (x.asked(2, !state.failing)) {
+    state.closed = x.wrote(
+      3,
+      action === 'off' ? union(state.closed, setOf<string>([device])) : without(state.closed, setOf<string>([device])),
+    )
+  }
+  if (x.asked(4, subset(setOf<string>(['left', 'right']), state.closed))) {
+    x.emit(Isolated$({ kind: 'Isolated', machine: 2 }))
+  } else {
+    x.emit(Reconnected$({ kind: 'Reconnected', machine: 2, clean: false }))
+  }
+  x.emit(Shot$({ kind: 'Shot', device, node: 2, done: !state.failing, inconclusive: false }))
+  state.failing = x.wrote(5, false)
+}
+
+const settingsOfFabric: Settings<FabricConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfFabric: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 234, column: 5, text: 'level := [deviceWith("left", left), deviceWith("right", right)] + (if supply then [deviceWith("supply", Supply)] else [])', field: 'level' },
+  /* 1 */ { kind: 'assign', file, line: 248, column: 15, text: 'failing := true', field: 'failing' },
+  /* 2 */ { kind: 'if', file, line: 250, column: 8, text: 'not failing' },
+  /* 3 */ { kind: 'assign', file, line: 251, column: 7, text: 'closed := if action == "off" then closed + { device } else closed - { device }', field: 'closed' },
+  /* 4 */ { kind: 'if', file, line: 253, column: 8, text: '{ "left", "right" } subset closed' },
+  /* 5 */ { kind: 'assign', file, line: 259, column: 5, text: 'failing := false', field: 'failing' },
+]
+
+const rulesOfFabric: Rules<FabricConfig, FabricState> = {
+  state: [
+    { name: 'level', shape: { kind: 'list', of: DeviceShape }, durable: false },
+    { name: 'closed', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'failing', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfFabric,
+  react: reactOfFabric,
+  draft: (before, write) => produce<FabricState, Open<FabricState>>(before, write),
+}
+
+/** spec/cluster/models/fencer.mu:225 */
+export const Fabric: Machine<FabricConfig, FabricState, {
+  hears: Wire | TakeTurn | Survey | Shoot | Refuse,
+  emits: FencingWanted | Surveyed | Isolated | Reconnected | Shot,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Fabric',
+  module: 'cluster/models/fencer',
+  hash: '527a1775b3d094988f17b1afba09a19b66a17796ca1c1e132284758748f0d7d9',
+  config: settingsOfFabric.fields,
+  phases: [],
+  state: rulesOfFabric.state,
+  timers: [
+    {
+      kind: 'record',
+      name: 'switches',
+      tag: true,
+      fields: [{ name: 'device', shape: { kind: 'text' } }, { name: 'action', shape: { kind: 'text' } }],
+    },
+  ],
+  receives: [],
+  hears: [WireShape, TakeTurnShape, SurveyShape, ShootShape, RefuseShape],
+  sends: [],
+  emits: [FencingWantedShape, SurveyedShape, IsolatedShape, ReconnectedShape, ShotShape],
+  sites: sitesOfFabric,
+  rules: rulesOfFabric,
+  configure: (self, given) => configure(settingsOfFabric, self, given),
+  initial: (context, kept) => firstState(rulesOfFabric, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFabric, context, state, input, watch),
+  quick: quickStep(rulesOfFabric, copyOfFabric),
 }

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '14630c576bdd92a3c4b7092257980b19e6b7a7832e3b1bd4abe54de60fe32387',
+  hash: '31fb92a6764f52818c13593eb1c62a53f9b37995d78baec5b7cb18e9033c4247',
   config: settings.fields,
   phases: [],
   state: rules.state,

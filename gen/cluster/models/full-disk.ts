@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '802ea17a9c08984901f4067361bc2b6a95347d8adcbbaf5560fab66272d56129',
+  hash: '5f7d31b905232388647d8a0f48bf1ff8d77780897b248e846d39a10907f59039',
   config: settings.fields,
   phases: [],
   state: rules.state,

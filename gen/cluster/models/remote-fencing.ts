@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '5ce8c9b3e913170022559ff0249a4c101e80957c03ca0a89ea64e8ba8a5805e5',
+  hash: '054040b3d96a6ea01822463f1248930bb61e987ed2b1f41054f1090de4f3cd02',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '5c778a1b9bfa5d72c5f5538a4fd798bc560356364002f464eb79b22a6e753592',
+  hash: 'b3f62bd0036b62df9e9a88829de1a3a34d305ecdee887950c5868132229b4392',
   config: settings.fields,
   phases: [],
   state: rules.state,

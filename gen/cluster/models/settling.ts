@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'd8aa369c27ed6849b2788c48eeb93a1efbbe017c955351999e46647c6f588c7e',
+  hash: 'e18d423c9a946e687a64816842b09379a8a53a5d11ed4e152ceb22106d5567b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

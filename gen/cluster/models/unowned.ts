@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'c6152f0d7ddf955d68edf57acc17d8ef0f6e750f88c3c26d3c2052b93b9c248a',
+  hash: '0309ad1808a7677976f142cf5182bbd3b5f63b75f0ccadf6c76da660f40ac76e',
   config: settings.fields,
   phases: [],
   state: rules.state,

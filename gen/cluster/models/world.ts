@@ -193,7 +193,7 @@ const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
 const Kill$ = maker<Kill>('kind')
 const takes$ = maker<Named>('kind')
-const Inherited$ = maker<Inherited>('kind', 'probes')
+const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const Twice$ = maker<Twice>('kind')
@@ -333,7 +333,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '8ab86190d7295e191277d0666c86154a4b1bfcbd7fd0fbb94b082146f0ce91b3',
+  hash: '5a0a37e8ffd2b3b506903788edc12d85d17909685334ab17c48d3b22b5786fff',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -473,7 +473,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(21, state.active)) {
-    x.emit(Inherited$({ kind: 'Inherited', probes: mapOf<Job, boolean>([[probe, false]]) }))
+    x.emit(Inherited$({ kind: 'Inherited', probes: mapOf<Job, boolean>([[probe, false]]), sameBoot: false }))
   }
 }
 
@@ -777,7 +777,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: '4cc1beeee1134cd8b2aec10a73e95f84a62677df46240f7bb35f0621c64eb5a2',
+  hash: '7dcd1fd03f1413134182c912e02c361c3a4d50baaeacabf9ec4e8b274bf47d8c',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -994,7 +994,7 @@ export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | An
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: 'c25546b801840c7f44467c403426a80d4e04f60a1808cd98b4d34ffc5e46822d',
+  hash: '8ed7e8898174c0e9eefe72371b0c07d3f319c2d042e73e10ef9b0ec7e99c8bdd',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1094,7 +1094,7 @@ export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: 'a5d7d0dbab2d435a30b7171e8cd6946b4c5ad5a4d58d86b979bcf4fa3c58ff3d',
+  hash: '32f9b7fcee0e21ba2aa0b83b8bd3110eeb34fe9fe25a39552c691356b23eb19c',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'd564b7afa307d12fd75c4045240e8df4ef1879bb552eb3a926f6055e5e443ff8',
+  hash: '5171ca6662bffb1f8b15c1fd89a30773c88d418d3a6d7bbe59c2c442f4702563',
   config: settings.fields,
   phases: [],
   state: rules.state,

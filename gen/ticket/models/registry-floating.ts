@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'a1d76289301c3f13b9b36b88bf19342d4140c103bae3993c4418b3b541ff02cd',
+  hash: '3f97a6738c2ddc0611b9c868d472266f6f79b63b64b12f245d060027c61deb90',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -24,7 +24,8 @@ part of Controller {
         replica.cluster.hosts[node]
       )
       ConfirmFenced(node) where node not in online() => recordFenced(node)
-      Fence(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from)
+      Fence(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from, false)
+      FenceAtOnce(node, action) where node in keys(replica.cluster.hosts) => orderFencing(node, action, from, true)
       SetTicket(ticket, granted, standby) => trackTicketStop(ticket, standby or not granted)
       LeaseTicket(ticket, _, standby) => trackTicketStop(ticket, standby)
       _ => return
@@ -37,12 +38,15 @@ part of Controller {
 
   /// Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
   /// because the current transition may be missing or aborted.
-  routine orderFencing(node: Node, action: text, origin: Node) {
+  routine orderFencing(node: Node, action: text, origin: Node, undelayed: bool) {
     let unusable = match place() {
       Some(h) => barredOn(runScheduler(replica.cluster.cib).work, h)
       None => { r.name for r in replica.cluster.cib.resources }
     }
-    let request = requestFor(replica.cluster.hosts[node], action) with { delay: 0, barred: unusable }
+    let request = requestFor(
+      replica.cluster.hosts[node],
+      action
+    ) with { delay: 0, barred: unusable, undelayed: undelayed, restoring: action == "on" }
     emit FencingOrdered(node, request: request, origin: origin)
   }
 

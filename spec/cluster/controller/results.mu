@@ -10,6 +10,7 @@ use cluster/agent-order: interruptsMonitors
 use cluster/fencer: FencingOver
 use cluster/migration: Route, concerns, continuations, isReprobe, stopsOn
 use cluster/peers: asFenced
+use cluster/rejoining: isSurvivor
 use cluster/steps: StepCommand, hostOf, withPredecessors
 use cluster/versions: reloadFollowsProtocol
 use cluster/messages: Announce, FencedAlive, Finished, Drain
@@ -108,6 +109,9 @@ part of Controller {
     let h = replica.cluster.hosts[node]
     finish({ id for id, s in steps & index.fences where s.begun and s.command == FenceNode(host: h, action: "on") })
     requestFencing(fencing - { node })
+    if tracksSurvivors() and isSurvivor(hostHistory(h)) {
+      abortTransition("the graph does not promote an instance again that it restarts for an unfencing")
+    }
     setHostHistory(h, withUnfencedMark(hostHistory(h)))
     commandSatellite(h, MarkUnfenced)
     if node == self { own := withUnfencedMark(own) }

@@ -12,7 +12,10 @@ use votequorum/messages: QuorumChanged
 use cluster/calendar: datedParameters
 use cluster/outcomes: emptyHistory, isConfigured, withPendingOperation, withOutdatedParameters
 use cluster/migration: migratable
-use cluster/peers: absenceOf, fromAbsences, asShutDown, asFenced, asOnline
+use policy/unpack/options: usesUnfencing
+use cluster/rejoining: asSurvivor, fencedSurvivors
+use cluster/versions: unfencingProtocol
+use cluster/peers: absenceOf, isClean, fromAbsences, asShutDown, asFenced, asOnline
 use cluster/messages: SequenceNumber, Replica, MemberStatus, Announce, Synchronized, Serving, Execute,
   SatellitesSupported, StateSetAside, satellitesOf, ringNodesOf
 
@@ -57,6 +60,8 @@ part of Controller {
     when members != {} else "the ring has ended"
     let cluster = replica.cluster
     probeInherited()
+    if survived and tracksSurvivors() { own := asSurvivor(own) }
+    survived := false
     if since == 0 and size(members) > 1 { since := ring.seq }
     seen := seen + { n: ring.seq for n in members }
     for n, h in cluster.hosts & fenced {
@@ -64,9 +69,10 @@ part of Controller {
     }
     fenced := {}
     let cib = replica.cluster.cib
+    let returned = { n for n, h in cluster.hosts & members where isClean(cib.nodes[h]) and tracksSurvivors() }
     let absences = {
       n: absenceOf(cib.nodes[h], get(asOf, n) ?? 0)
-      for n, h in cluster.hosts - members
+      for n, h in cluster.hosts - (members - returned)
       where cib.nodes[h].nodeState != None
     }
     let mine = MemberStatus(
@@ -100,6 +106,25 @@ part of Controller {
     }
   }
 
+  /// Marks the members that were fenced without a reset, and probes the resources that their previous daemons have left.
+  routine admitSurvivors() {
+    for n in fencedSurvivors(reports) {
+      reports[n].own := asSurvivor(reports[n].own)
+      if n == self { own := asSurvivor(own) }
+      for job in reports[n].unprobed {
+        reports[n].own := withPendingOperation(reports[n].own, job)
+        if n == self {
+          inherited := inherited - { job }
+          own := withPendingOperation(own, job)
+          emit Execute(job, action: -1)
+        }
+      }
+      reports[n].unprobed := {}
+    }
+  }
+  /// Whether `cluster/rejoining` applies.
+  fn tracksSurvivors(): bool = ringProtocol >= unfencingProtocol and usesUnfencing(replica.cluster.cib)
+
   on QuorumChanged(quorate: now) {
     when now != quorate else "the value is unchanged"
     quorate := now
@@ -109,6 +134,7 @@ part of Controller {
   /// Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
   routine buildStatus() {
     become Acting
+    if tracksSurvivors() { admitSurvivors() }
     var cib = replica.cluster.cib
     for n, h in replica.cluster.hosts {
       if n in members {

@@ -25,7 +25,8 @@ use cluster/ticket-loss: afterOpposites, fencingMembersFirst, assumingActive, as
   handsOverByFencing, mayRunWithoutTicket, urgentSteps, isVacated, underDeadman, withoutStartupFencing, withoutTicket,
   withoutWaitingStarts
 use cluster/versions: oppositesProtocol, fencedOppositeProtocol, membersFirstProtocol, notifiesOnceProtocol,
-  reloadFollowsProtocol, demotedProbeProtocol, timelyExpiryProtocol, identityProtocol
+  reloadFollowsProtocol, demotedProbeProtocol, timelyExpiryProtocol, identityProtocol, unfencingProtocol
+use cluster/rejoining: stoppingSurvivorsFirst
 use cluster/recheck: nextExpiryIn
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
@@ -228,6 +229,7 @@ part of Controller {
     }
     if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
     if away != {} { steps := independentOf(steps, transition.work, away) }
+    if ringProtocol >= unfencingProtocol { steps := stoppingSurvivorsFirst(steps, cib) }
     let count = size(steps)
     if not urgent {
       steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)

@@ -351,7 +351,7 @@ const working: Device = Device(
   name: "switch",
   check: None,
   listed: Some(true),
-  actions: None,
+  actions: Some({ "off", "on", "reboot" }),
   elsewhere: false,
   unfences: false
 )

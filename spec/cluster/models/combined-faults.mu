@@ -239,7 +239,7 @@ model ClusterSplitLevel of ClusterOneFencer {
     Controller { initial: sized(3) }
   }
   nodes room: 1 of Rooms
-  expect holds, distinct 182
+  expect holds, distinct 446
 }
 
 /// A device that is no longer wired to its node has been disabled.

@@ -2,8 +2,8 @@
 /// supplies.
 
 use totem/types: Ring, Regular
-use cluster/properties: FencedIsOff, PoweredOff, PoweredOn
-use cluster/fence-levels: Level, Topology
+use cluster/properties: FencedIsOff, Isolated, PoweredOff, PoweredOn, Reconnected
+use cluster/fence-levels: Device, Level, Topology
 use cluster/models/abstract-ring: working
 use cluster/fencer: Fencer, Request, FencingWanted, FencingOver, Rejoined, QueryTopology, TopologyResult,
   CallFenceAgent, CallRevoked, FenceAgentResult, RebootBegan, RebootSettled, SwitchedOffLate, TargetRuns
@@ -185,7 +185,8 @@ stack SupplyFencers = Fencer, SupplyClient
 stack SuppliedNode = Supplies
 
 /// An attempt outlasts its ring, so two nodes can fence one target at the same time, even from different partitions. One fencer's `on`
-/// must not fall between the other's two `off` calls while the target has power.
+/// must not fall between the other's two `off` calls while the target has power. These fencers ask for no consent, as on a ring with an
+/// earlier release, which is safe for two attempts.
 model FencersOverlap {
   nodes fencers: 2 of SupplyFencers
   nodes target: 1 of SuppliedNode
@@ -199,11 +200,77 @@ model FencersOverlap {
   expect holds, distinct 2_485
 }
 
-/// Shows why `cluster/properties` assumes that at most two attempts overlap. A call in flight cannot be recalled, so an `on` of the second
-/// attempt can defeat a third, after the first has restored the other supply.
-model FencersOverlapThrice of FencersOverlap {
-  world {
-    operator TakeTurn at fencers <= 3
+// ---------------------------------------------------------------- the abilities of devices
+
+/// `Supply` is a power switch. The others are storage switches, each of which shows in another way that it must stay off.
+type Ability = Supply | Provides | Automatic | OnTarget | LacksOn | RebootsByOff | NoMetadata
+
+fn deviceWith(name: text, ability: Ability): Device {
+  let device = working with { name: name }
+  return match ability {
+    Supply => device
+    Provides => device with { unfences: true }
+    Automatic => device with { automatic: true }
+    OnTarget => device with { onTarget: Some({ "on" }) }
+    LacksOn => device with { actions: Some({ "off" }) }
+    RebootsByOff => device with { remapped: Some({ "reboot": "off" }) }
+    NoMetadata => device with { actions: None }
   }
-  expect violated reallyOff in 24 steps
+}
+const fabricAbilities: set<Ability> = { Provides, Automatic, OnTarget, LacksOn, RebootsByOff, NoMetadata }
+
+/// Environment input: node 2 has two paths to its storage, and its level may also have a switch for one of its two power supplies.
+signal Wire(left: Ability, right: Ability, supply: bool)
+
+machine Fabric {
+  state {
+    level: list<Device> = []
+    closed: set<text> = {}
+    failing: bool = false
+  }
+  timer switches(device: text, action: text) = 1s
+
+  on Wire(left, right, supply) {
+    level :=
+      [deviceWith("left", left), deviceWith("right", right)] + (if supply then [deviceWith("supply", Supply)] else [])
+  }
+  on TakeTurn {
+    emit FencingWanted(
+      node: 2,
+      request: Request(name: "b", action: "reboot", timeout: 1_000, delay: 0, barred: {}, succeeded: {})
+    )
+  }
+  on QueryTopology(node) {
+    let levels = [Level(index: 1, selector: "b", byName: true, devices: [d.name for d in level])]
+    emit TopologyResult(node, topology: Topology(levels: levels, devices: level))
+  }
+  on CallFenceAgent(device, action) { arm switches(device, action) }
+  on Refuse { failing := true }
+  on switches(device, action) {
+    if not failing {
+      closed := if action == "off" then closed + { device } else closed - { device }
+    }
+    if { "left", "right" } subset closed {
+      emit Isolated(machine: 2)
+    } else {
+      emit Reconnected(machine: 2, clean: false)
+    }
+    emit FenceAgentResult(device: device, node: 2, done: not failing)
+    failing := false
+  }
+}
+
+stack FabricFencers = Fencer, Fabric
+
+/// A frozen node is fenced twice through a level with storage switches of any two kinds, and never gets its storage back.
+model FencerAbilities {
+  nodes 1 of FabricFencers
+  world {
+    initially Wire(left in fabricAbilities, right in fabricAbilities, supply in { true, false }) at any node
+    operator TakeTurn at any node <= 2
+    operator Refuse at any node <= 1
+  }
+  monitors FencedIsOff
+  sometimes restoresSupply: FencedIsOff.confined == { 2 } and size(1.level) == 3 and "supply" not in 1.closed
+  expect holds, distinct 2_736
 }

@@ -1,7 +1,9 @@
 /// Faults of watchdog fencing, of sbd and of the fencing history.
 
 use cluster/fencer: Fencer
-use cluster/models/fencer: FencerDelayed
+use cluster/models/fencer: FencerAbilities, FencerDelayed
+use cluster/fence-scheduler: FenceScheduler
+use cluster/models/fence-consent: FencersOverlapThrice, SplitReboot, Unfencing, UnfencingOverlaps
 use cluster/fence-history: FenceHistory
 use cluster/models/sbd: SbdAnnounced, SbdAnnouncements
 use cluster/watchdog: Watchdog, WatchdogWitness
@@ -79,4 +81,52 @@ mutant TrustsOldAnnouncement of SbdAnnouncements on SbdAnnounced {
 mutant FencesReturnedNode of Fencer on FencerDelayed {
   change `node in members - currentMembers` to `false`
   caught by sparesMember
+}
+
+/// A reboot through several devices switches on all that lack `provides=unfencing`, whatever their metadata says.
+mutant ReopensFabric of Fencer on FencerAbilities {
+  change `callsOf(l, action)` to `callsOf([d with { automatic: false, onTarget: None, remapped: None } for d in l], action)`
+  caught by reallyOff
+}
+
+/// Calls of `on` need no consent.
+mutant SwitchesOnUnasked of FenceScheduler on FencersOverlapThrice {
+  change `needsConsent: true` to `needsConsent: false`
+  caught by reallyOff
+}
+
+/// The members forget the call of a fencer that they lose.
+mutant ForgetsLostCall of FenceScheduler on UnfencingOverlaps {
+  change `inherit(currentCalls)` to ``
+  caught by staysIsolated
+}
+
+/// A member that joins does not learn of the calls in flight.
+mutant KeepsCallsToItself of FenceScheduler on UnfencingOverlaps {
+  change `inherit(calls - inheritedCalls)` to ``
+  caught by staysIsolated
+}
+
+/// A fencer that was cut off counts on a port that the majority has opened again.
+mutant TrustsClosedPort of Fencer on UnfencingOverlaps {
+  change `and isClosingPorts(node)` to `and false`
+  caught by reallyOff
+}
+
+/// Only the target tries its unfencing.
+mutant OnlyTargetUnfences of FenceScheduler on Unfencing {
+  change `joined - { node } where coordinates()` to `joined - { node } where false`
+  caught by usesAllUsable
+}
+
+/// Any member calls an action that is marked `on_target`.
+mutant IgnoresOnTarget of Fencer on Unfencing {
+  change `node != self and needsTarget` to `false and needsTarget`
+  caught by onTarget
+}
+
+/// A supply stays off if the member that completes the level cannot reach it.
+mutant LeavesSupplyOff of Fencer on SplitReboot {
+  change `leftOff(c.device) in succeeded` to `false`
+  caught by restored
 }

@@ -159,7 +159,7 @@ export const maintenance: Noun = new Noun('maintenance', 'stop or resume the man
   ],
 })
 
-export const fence: Noun = new Noun('fence', 'fence a node, or list the fencing history', {
+export const fence: Noun = new Noun('fence', 'fence or unfence a node, or list the fencing history', {
   actions: [
     change(
       new Verb('reboot <node>', 'reboot the node with its fence device', 'muster fence reboot beta'),
@@ -171,6 +171,10 @@ export const fence: Noun = new Noun('fence', 'fence a node, or list the fencing 
         fence,
         off: true,
       }),
+    ),
+    change(
+      new Verb('on <node>', 'unfence the node: restore its power and its access to storage', 'muster fence on beta'),
+      (unfence: string) => ({ unfence }),
     ),
     change(
       new Verb(

@@ -101,6 +101,17 @@ export function fence(name: string, action: 'reboot' | 'off'): Change {
   }
 }
 
+export function unfence(name: string): Change {
+  return {
+    make: node => node<ChangeResult>({ do: 'fence', node: name, action: 'on' }, fencingMs),
+    propose: async (_, live) => {
+      requireQuorum(live)
+      nameIn(live, name)
+      return {}
+    },
+  }
+}
+
 export function confirmFenced(name: string): Change {
   return {
     make: node => node<ChangeResult>({ do: 'resources-confirm-fenced', node: name }),

@@ -9,7 +9,7 @@ import { printableName, value } from '../../runtime/protocol/cib-requests.ts'
 import type { FencingEvent } from '../../runtime/resources/fence-history.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { type Ask, liveCib, nodeAt, requestTimeoutMs } from '../shared/live.ts'
-import { cleanup, confirmFenced, fence, replacing, restart, standby, transient } from './actions.ts'
+import { cleanup, confirmFenced, fence, replacing, restart, standby, transient, unfence } from './actions.ts'
 import {
   actionIn,
   type Change,
@@ -51,6 +51,7 @@ const takes = {
   property: [...changeOptions, 'force'],
   replace: changeOptions,
   fence: [...changeOptions, 'off'],
+  unfence: changeOptions,
   confirmFenced: changeOptions,
 } satisfies Record<string, readonly string[]>
 
@@ -155,6 +156,8 @@ async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: 
       return replacing(await checkedCib(name), positionedIn(name))
     case 'fence':
       return fence(name, options.off ? 'off' : 'reboot')
+    case 'unfence':
+      return unfence(name)
     case 'confirmFenced':
       return confirmFenced(name)
   }

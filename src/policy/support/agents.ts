@@ -66,7 +66,10 @@ function ofDevice({ element, parameters }: Primitive): readonly Limitation[] {
     return [
       unsafe(element, `${id}: the Linux-HA plugin ${type} is not supported, only fence_* agents and external/sbd`, id),
     ]
-  return parameters
+  const limits = parameters
     .filter(({ name, value }) => name === 'pcmk_action_limit' && value !== '1')
     .map(({ at }) => differs(at, `pcmk_action_limit is ignored: ${id} fences one node at a time`))
+  if (type !== 'fence_scsi' || parameters.some(({ name }) => name === 'key')) return limits
+  const need = 'reads its keys from corosync-cmapctl, so every node needs --corosync-ipc, or else unfencing fails'
+  return [...limits, differs(element, `${id}: fence_scsi ${need}`)]
 }

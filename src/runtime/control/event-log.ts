@@ -86,7 +86,7 @@ export function createEventLogger(
     ...['Run', 'Shoot', 'Survey', 'Deferred', 'PeersAre', 'Answer', 'Released'],
     // The resource service logs these in full, or they are for monitors.
     ...['Revised', 'Acknowledged', 'Superseded', 'InForce', 'Discarded', 'FencingFailed', 'FencedAlive'],
-    ...['ShutdownEscalated', 'LeaseExpired', 'TicketStopped'],
+    ...['ShutdownEscalated', 'LeaseExpired', 'TicketStopped', 'ConsentAsked', 'FencingPostponed', 'SwitchOnTimedOut'],
     ...['DateEvent', 'FenceAnswer', 'Incompatible', 'Departing', 'AttributeUpdated', 'Stale'],
     ...['CompareParameters', 'CheckSpace', 'CheckStored', 'NoSpace', 'ReadClock'],
     ...['ArmWatchdog', 'FeedWatchdog', 'DisarmWatchdog', 'WatchdogStarved'],

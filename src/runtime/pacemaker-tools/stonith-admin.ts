@@ -1,3 +1,4 @@
+import { maxFenceDelay } from '../protocol/operator-requests.ts'
 import { codes, statuses } from '../resources/agents/operation.ts'
 import { exit, ToolError } from './exit.ts'
 import { historyLine } from './fencing-line.ts'
@@ -7,6 +8,8 @@ import { select } from './xpath.ts'
 const options = {
   off: '-F --fence=',
   reboot: '-B --reboot=',
+  on: '-U --unfence=',
+  delay: '-y --delay=',
   confirm: '-C --confirm=',
   history: '-H --history=',
   devices: '-L --list-registered',
@@ -24,8 +27,8 @@ const options = {
 
 export const stonithAdmin: Tool = defineTool(options, async (call, target) => {
   const { flags } = call
-  const command = lastOf(call, 'off', 'reboot', 'confirm', 'history', 'devices', 'able', 'query', 'targets')
-  if (command === undefined) throw new ToolError(exit.usage, 'expected one of -F, -B, -C, -H, -L, -l, -Q and -s')
+  const command = lastOf(call, 'off', 'reboot', 'on', 'confirm', 'history', 'devices', 'able', 'query', 'targets')
+  if (command === undefined) throw new ToolError(exit.usage, 'expected one of -F, -B, -U, -C, -H, -L, -l, -Q and -s')
   if ('cleanup' in flags) throw new ToolError(exit.unimplemented, 'the fencing history cannot be cleaned up')
   if (command === 'devices') return counted(devicesOf(target), 'fence device')
   const named = flags[command] ?? ''
@@ -34,12 +37,18 @@ export const stonithAdmin: Tool = defineTool(options, async (call, target) => {
   if (command === 'able') return counted(await target.cluster().byHand.devicesFor(node), 'fence device')
   if (command === 'history') return history(target, node, 'verbose' in flags)
   if (command === 'confirm') await target.cluster().ask({ do: 'resources-confirm-fenced', node })
-  else if (!fencedWithin(target, node, command, timeoutOf(flags.tolerance)))
-    await target
-      .cluster()
-      .within(timeoutOf(flags.timeout), target.cluster().ask({ do: 'fence', node, action: command }))
+  else if (!fencedWithin(target, node, command, timeoutOf(flags.tolerance))) {
+    const [delay, timeout] = [delayOf(flags.delay), timeoutOf(flags.timeout)]
+    const answer = target.cluster().ask({ do: 'fence', node, action: command, ...(delay !== 0 && { delay }) })
+    await target.cluster().within(timeout && timeout + Math.max(0, delay) * 1000, answer)
+  }
   return ''
 })
+
+function delayOf(text = '0'): number {
+  if (/^(?:-1|\d+)$/.test(text) && Number(text) <= maxFenceDelay) return Number(text)
+  throw new ToolError(exit.usage, `--delay needs a number of seconds up to ${maxFenceDelay}, or -1`)
+}
 
 function fencedWithin({ fencings, now }: Target, node: string, action: string, ms: number | undefined): boolean {
   const successes = fencings().filter(one => one.target === node && one.action === action && one.status === 'success')

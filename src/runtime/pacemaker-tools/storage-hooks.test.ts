@@ -28,7 +28,7 @@ async function outcome(line: string, given: Record<string, unknown> = {}) {
     roundTrip,
     within: (_: unknown, work: unknown) => work,
     lastRingsOf: () => ({ lastShared: 9, lastFenced }),
-    ask: async () => (asked = true),
+    ask: given.ask ?? (async () => (asked = true)),
   }
   const [tool, ...args] = line.split(' ') as [ToolName, ...string[]]
   const target = { ...fileTarget(cib(''), now), cluster: () => cluster, fencings: () => fencings }
@@ -69,6 +69,16 @@ test('stonith_admin --tolerance accepts only a recent success of the same action
   const after = (event: object) => outcome('stonith_admin --tolerance 5s --tag drbd --reboot b', { fencings: [event] })
   const events = [fencing(4), fencing(6), fencing(4, { status: 'failed' }), fencing(4, { action: 'on' })]
   expect(await Promise.all(events.map(after))).toEqual([0, 'fences', 'fences', 'fences'])
+})
+
+test('stonith_admin unfences, and passes a valid delay on', async () => {
+  const asked = []
+  const ask = async request => asked.push(request)
+  const codes = []
+  for (const words of ['-U b', '-F b --delay 5', '-B b -y -1', '-F b --delay soon', '-F b --delay=-2'])
+    codes.push(await outcome(`stonith_admin ${words}`, { ask }))
+  expect(codes).toEqual([0, 0, 0, exit.usage, exit.usage])
+  expect(asked).toMatchObject([{ action: 'on' }, { action: 'off', delay: 5 }, { action: 'reboot', delay: -1 }])
 })
 
 test('cibadmin takes a timeout', async () => {

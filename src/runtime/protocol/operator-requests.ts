@@ -63,8 +63,15 @@ export const operatorVerbs = {
 
 export const defaultWaitMs = 600_000
 
+export const maxFenceDelay = 86_400
+
 export const fenceVerbs = {
-  fence: { node: text('a node name or id', /^.{1,255}$/), action: optional(text('reboot or off', /^(?:reboot|off)$/)) },
+  fence: {
+    node: text('a node name or id', /^.{1,255}$/),
+    action: optional(text('reboot, off or on', /^(?:reboot|off|on)$/)),
+    /** In seconds. -1 also turns off the delays of the devices. */
+    delay: optional(integer(-1, maxFenceDelay)),
+  },
   'fence-history': {},
   'resources-actions': {},
 } satisfies Verbs

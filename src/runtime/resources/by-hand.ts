@@ -1,4 +1,4 @@
-import { mayReach, queriesOf } from '../../../gen/cluster/fence-levels.ts'
+import { fallsBackOnStatus, mayReach, queriesOf } from '../../../gen/cluster/fence-levels.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
 import { List, rec } from '../../core/value.ts'
 import { featureSet } from '../../policy/graph/attributes.ts'
@@ -30,7 +30,7 @@ interface ManualAction {
 const defaultTimeoutMs = 20_000
 
 export function byHand({ cluster, here, executor, log }: ResourceContext): ByHand {
-  const actionsOf = readingMetadata(executor)
+  const abilitiesOf = readingMetadata(executor)
   const entryOf = (resource: string) => cluster().cib.resources.items.find(one => one.name === resource)
 
   async function run(action: ManualAction): Promise<ManualResult> {
@@ -50,13 +50,15 @@ export function byHand({ cluster, here, executor, log }: ResourceContext): ByHan
     // A device may list a host that the cluster does not know.
     const entry = rec({ ...cib.nodes.at(at < 0 ? here() : at), name }) as NodeEntry
     const target = { name, id: hosts.keys[hosts.values.indexOf(at)] ?? 0 }
-    const { devices } = await topologyOf(cluster(), here(), entry, actionsOf)
+    const { devices } = await topologyOf(cluster(), here(), entry, abilitiesOf)
     const able: string[] = []
     for (const one of devices.items.filter(mayReach)) {
       const query = queriesOf(List.of(one)).at(0)?.action as 'list' | 'status' | undefined
       const parameters = parametersOf(cluster(), here(), one.name)
       const device = { resource: one.name, type: entryOf(one.name)?.type ?? '', parameters }
-      const answer = query && (await executor.fence({ device, action: query, target, timeout: defaultTimeoutMs }))
+      const ask = (action: 'list' | 'status') => executor.fence({ device, action, target, timeout: defaultTimeoutMs })
+      let answer = query && (await ask(query))
+      if (answer?.inconclusive && fallsBackOnStatus(one)) answer = await ask('status')
       if (!answer || (answer.status === statuses.done && answer.code === codes.ok)) able.push(one.name)
     }
     return able

@@ -42,7 +42,12 @@ export function fenceHistoryOf(node: Node, state: NodeState): FencingEvent[] {
   )
   const pending = [...(machineState(node, state, 'FenceScheduler')?.rotations ?? [])].map(
     ([target, { request, fencers }]): FencingEvent => ({
-      ...named(target, request.action, fencers.items[0] ?? target, history.origins.get(target) ?? null),
+      ...named(
+        target,
+        request.action,
+        fencers.items[0] ?? target,
+        (request.action === 'on' ? history.unfencingOrigins : history.origins).get(target) ?? null,
+      ),
       status: 'pending',
       at: null,
     }),

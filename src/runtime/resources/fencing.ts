@@ -1,10 +1,11 @@
 import { succeeded } from '../../../gen/cluster/agent-calls.ts'
-import { agentActionOf, isQuery } from '../../../gen/cluster/fence-devices.ts'
-import { levelsOf, type Topology } from '../../../gen/cluster/fence-levels.ts'
-import type { FencingFailed } from '../../../gen/cluster/fence-scheduler.ts'
+import { type Abilities, agentActionOf, consentLasts, isQuery } from '../../../gen/cluster/fence-devices.ts'
+import { isFabric, levelsOf, maySupport, type Topology } from '../../../gen/cluster/fence-levels.ts'
+import type { ConsentAsked, FencingFailed } from '../../../gen/cluster/fence-scheduler.ts'
 import type {
   CallRevoked,
   FencingOver,
+  FencingPostponed,
   FencingWanted,
   LeftSwitchedOff,
   SelfFencing,
@@ -18,7 +19,7 @@ import type { Named, NodeId } from '../../core/machine.ts'
 import { List, rec, type SortedSet } from '../../core/value.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import type { Listener } from '../groups/listeners.ts'
-import { namesIn } from './agents/fence-traits.ts'
+import { traitsIn } from './agents/fence-traits.ts'
 import { type Fencing, statuses } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 import { isSbdDevice } from './agents/sbd.ts'
@@ -26,28 +27,30 @@ import { entryIn, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 import { fencingCause } from './log-texts.ts'
 import { parametersOf } from './operations.ts'
-import { type ActionsOf, topologyOf } from './topology.ts'
+import { type AbilitiesOf, topologyOf } from './topology.ts'
 
 const noDevices: Topology = rec({ levels: new List([]), devices: new List([]) })
 
 /** Calls the devices that the machine `Fencer` names, and logs the results. */
 export function fencing(
-  { cluster, here, executor, sendSignal, log }: ResourceContext,
+  { cluster, here, executor, sendSignal, log, system }: ResourceContext,
   sbdNodes: () => SortedSet<NodeId>,
 ): Listener {
-  const actionsOf = readingMetadata(executor)
+  const abilitiesOf = readingMetadata(executor)
   const nameOf = (node: NodeId): string => nameIn(cluster(), node)
   const assumedReset = (node: NodeId): string => `${nameOf(node)} is assumed to have been reset by its watchdog`
   let selfFencing: SelfFencing['nodes'] | undefined
   const ordered = new Set<NodeId>()
   /** The latest call for each target. */
   const calls = new Map<NodeId, AbortController>()
+  /** For each target, the time by which the next call of `on` has to start. */
+  const consentEnds = new Map<NodeId, number>()
 
   async function survey({ node }: Survey): Promise<void> {
     const target = entryIn(cluster(), node)
     let topology = noDevices
     try {
-      if (target) topology = await topologyOf(cluster(), here(), target, actionsOf)
+      if (target) topology = await topologyOf(cluster(), here(), target, abilitiesOf)
     } catch (error) {
       if (!(error instanceof Intractable)) throw error
       // No device is tried: without the levels, cutting one of two power supplies would count as a successful fencing.
@@ -55,10 +58,12 @@ export function fencing(
     }
     if (levelsOf(topology, 'off').size === 0 && !selfFencing?.has(node))
       log('fencing', `no fence device or level is configured for ${nameOf(node)}`, 'error')
+    for (const { name } of topology.devices.items.filter(one => isFabric(one) && !maySupport(one, 'on')))
+      log('fencing', `${name} cannot unfence, because the metadata of its agent lacks the action on`, 'warning')
     sendSignal(rec({ kind: 'Surveyed', node, topology }))
   }
 
-  async function shoot({ device, node: id, name, action, timeout }: Shoot): Promise<void> {
+  async function shoot({ device, node: id, name, action, timeout, undelayed }: Shoot): Promise<void> {
     const parameters = parametersOf(cluster(), here(), device)
     const type = cluster().cib.resources.items.find(one => one.name === device)?.type ?? ''
     if (isSbdDevice(type) && !mayCallSbd(action, id, sbdNodes())) {
@@ -67,7 +72,7 @@ export function fencing(
         `${device} could not fence ${name}: it ran no sbd with a watchdog when a member last saw it`,
         'warning',
       )
-      return sendSignal(rec({ kind: 'Shot', device, node: id, done: false }))
+      return sendSignal(rec({ kind: 'Shot', device, node: id, done: false, inconclusive: false }))
     }
     const query = isQuery(action)
     const target = action === 'on' || ordered.has(id) ? undefined : entryIn(cluster(), id)
@@ -75,17 +80,30 @@ export function fencing(
       log('fencing', `${action} of ${name} by ${device}${target ? `, since ${fencingCause(target)}` : ''}`, 'warning')
     const call = new AbortController()
     calls.set(id, call)
-    const { status, code, reason } = await executor.fence({
+    const {
+      status,
+      code,
+      reason,
+      inconclusive = false,
+    } = await executor.fence({
       device: { resource: device, type, parameters },
       target: { name, id },
       timeout,
       action: agentActionOf(action) as Fencing['action'],
       revoked: call.signal,
+      undelayed,
+      startBy: action === 'on' ? consentEnds.get(id) : undefined,
     })
     const done = succeeded(status, code)
-    const failure = query ? 'is not eligible to fence' : action === 'on' ? 'could not unfence' : 'could not fence'
+    const failure = query
+      ? inconclusive
+        ? 'has no list in which to find'
+        : 'is not eligible to fence'
+      : action === 'on'
+        ? 'could not unfence'
+        : 'could not fence'
     if (!done) log('fencing', `${device} ${failure} ${name}${reason ? `: ${reason}` : ''}`, 'warning')
-    sendSignal(rec({ kind: 'Shot', device, node: id, done }))
+    sendSignal(rec({ kind: 'Shot', device, node: id, done, inconclusive }))
   }
 
   const signalHandlers: Readonly<Record<string, (signal: Named) => void>> = {
@@ -97,6 +115,13 @@ export function fencing(
     SelfFencing: signal => {
       selfFencing = (signal as SelfFencing).nodes
     },
+    ConsentAsked: signal => void consentEnds.set((signal as ConsentAsked).node, system.clock.now() + consentLasts),
+    FencingPostponed: signal =>
+      log(
+        'fencing',
+        `fencing of ${nameOf((signal as FencingPostponed).node)} waits for a call that switches it on to end or time out`,
+        'warning',
+      ),
     Regular: () => ordered.clear(),
     Survey: signal => void survey(signal as Survey),
     Shoot: signal => void shoot(signal as Shoot),
@@ -138,8 +163,8 @@ export function fencing(
       const { order, from } = signal as Obey
       if (order.kind === 'ConfirmFenced')
         log('fencing', `the operator on ${nameOf(from)} confirms that ${nameOf(order.node)} is off`)
-      if (order.kind !== 'Fence') return
-      ordered.add(order.node)
+      if (order.kind !== 'Fence' && order.kind !== 'FenceAtOnce') return
+      if (order.action !== 'on') ordered.add(order.node)
       log('fencing', `the operator on ${nameOf(from)} requests fencing (${order.action}) of ${nameOf(order.node)}`)
     },
   }
@@ -148,9 +173,9 @@ export function fencing(
 
 const metadataTimeout = 10_000
 
-/** Caches the actions of each fence agent. The metadata is read again until it lists an action. */
-export function readingMetadata(executor: Executor): ActionsOf {
-  const known = new Map<string, readonly string[]>()
+/** Caches the abilities of each fence agent. The metadata is read again until it lists an action. */
+export function readingMetadata(executor: Executor): AbilitiesOf {
+  const known = new Map<string, Abilities>()
   return async type => {
     if (known.has(type)) return known.get(type)
     const { status, output = '' } = await executor.run({
@@ -164,8 +189,8 @@ export function readingMetadata(executor: Executor): ActionsOf {
       parameters: new Map(),
       meta: new Map(),
     })
-    const names = namesIn(output, 'action')
-    if (names.length > 0) known.set(type, names)
-    return status === statuses.done ? names : undefined
+    const { abilities } = traitsIn(output)
+    if (abilities.actions.size > 0) known.set(type, abilities)
+    return status === statuses.done ? abilities : undefined
   }
 }

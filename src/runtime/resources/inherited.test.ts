@@ -25,7 +25,7 @@ function daemon(disk: { text?: string }, cluster = first) {
     here: () => 0,
     log: () => {},
     sendSignal: (signal: Inherited) => inputs.push(signal),
-    system: { files, clock: { after: () => () => {} } },
+    system: { files, bootId: () => 'boot', clock: { after: () => () => {} } },
   } as unknown as ResourceContext)
   made.announce()
   return { ...made, probes: inputs.flatMap(one => [...one.probes]) }

@@ -30,6 +30,8 @@ interface Entry {
   readonly configured: string
   readonly parameters: Pairs
   readonly meta: Pairs
+  /** Identifies the boot of the machine during which the resource was active. */
+  readonly boot?: string
 }
 
 /** Writes are delayed by this time, or by 1 ms for each entry if that is longer, so that a burst of starts causes few of them. */
@@ -51,6 +53,7 @@ export function inheritanceOf(
   const stored = activeRecordFile(system.files, file)
   const entries = new Map(load().map(one => [instanceOf(one.probe), one]))
   const reloading = new Map<string, string>()
+  const boot = system.bootId()
   let failing = false
   let cancel: (() => void) | undefined
 
@@ -100,6 +103,7 @@ export function inheritanceOf(
         configured: configured ?? configuredNow(job),
         parameters: [...parameters],
         meta: kept,
+        boot,
       })
     } else if (change === 'Keep' || !entries.delete(resource)) return
     cancel ??= system.clock.after(Math.max(coalescingMs, entries.size), save)
@@ -113,7 +117,8 @@ export function inheritanceOf(
     },
     announce: () => {
       const probes = [...entries.values()].map(one => [one.probe, one.configured !== configuredNow(one.probe)] as const)
-      if (probes.length > 0) sendSignal(rec({ kind: 'Inherited', probes: mapOf(probes) }))
+      const sameBoot = [...entries.values()].some(one => boot && one.boot === boot)
+      if (probes.length > 0) sendSignal(rec({ kind: 'Inherited', probes: mapOf(probes), sameBoot }))
     },
     probeOf: job => {
       const { task, interval } = job
@@ -141,11 +146,11 @@ function isCallOf(entry: Entry | undefined, { standard, provider, type, paramete
   return isDeepStrictEqual(new Map(entry.parameters), new Map(parameters))
 }
 
-function entryOf({ probe, configured, parameters, meta }: Record<string, Json>): Entry {
+function entryOf({ probe, configured, parameters, meta, boot }: Record<string, Json>): Entry {
   const job = decode(JobShape, probe)
   if ('misfit' in job || typeof configured !== 'string' || !isPairs(parameters) || !isPairs(meta))
     throw new TypeError('malformed')
-  return { probe: job.value as Job, configured, parameters, meta }
+  return { probe: job.value as Job, configured, parameters, meta, ...(typeof boot === 'string' && { boot }) }
 }
 
 function isPairs(json: unknown): json is Pairs {

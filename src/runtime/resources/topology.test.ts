@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { barredOn, callsOf, levelsOf, queriesOf } from '../../../gen/cluster/fence-levels.ts'
 import { runScheduler } from '../../../gen/cluster/steps.ts'
 import type { NodeEntry } from '../../../gen/policy/cib.ts'
+import { traitsIn } from './agents/fence-traits.ts'
 import { entryIn } from './cluster.ts'
 import { cib, clusterIn, meta } from './testing/cib.ts'
 import { topologyOf } from './topology.ts'
@@ -17,7 +18,8 @@ const [named, racked] = ['target="beta"', 'target-attribute="rack" target-value=
 /** Level by level, the calls for beta. */
 async function callsIn(text: string, action: string, actions: readonly string[] | undefined) {
   const cluster = clusterIn(text)
-  const topology = await topologyOf(cluster, 0, entryIn(cluster, 2) as NodeEntry, async () => actions)
+  const abilities = actions && traitsIn(actions.map(name => `<action name="${name}"/>`).join('')).abilities
+  const topology = await topologyOf(cluster, 0, entryIn(cluster, 2) as NodeEntry, async () => abilities)
   return levelsOf(topology, action).items.map(one =>
     [...queriesOf(one), ...callsOf(one, action)].map(call => `${call.action} ${call.device}`).join(),
   )
@@ -33,7 +35,7 @@ test.each([
   ['on', level(named, 1, 'a'), ['on disk']],
 ])('%s of beta with %s', async (action, levels, calls) => {
   const text = cib(device('a') + device('b') + disk, `${nodes}<fencing-topology>${levels}</fencing-topology>`)
-  expect(await callsIn(text, action, [])).toEqual(calls)
+  expect(await callsIn(text, action, ['on', 'off'])).toEqual(calls)
 })
 
 test.each<[Record<string, string>, string[] | undefined, string[]]>([

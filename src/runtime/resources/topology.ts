@@ -1,23 +1,25 @@
-import { deviceFor, needsMetadata } from '../../../gen/cluster/fence-devices.ts'
-import type { Device, Topology } from '../../../gen/cluster/fence-levels.ts'
+import { type Abilities, deviceFor, withAbilities } from '../../../gen/cluster/fence-devices.ts'
+import { type Device, mayReach, type Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry, ResourceEntry } from '../../../gen/policy/cib.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import { List, rec, setOf } from '../../core/value.ts'
+import { readMs } from '../../formats/cib/data-types.ts'
 import { hostListOf } from '../../policy/devices.ts'
 import { matchingLevels } from '../../policy/topology.ts'
+import { remappedIn } from './agents/fence-input.ts'
 import { configurationOf } from './configuration.ts'
 import { parametersOf } from './operations.ts'
 
-/** The actions in the metadata of a fence agent; `undefined` if it gave no answer. */
-export type ActionsOf = (type: string) => Promise<readonly string[] | undefined>
+/** What the metadata of a fence agent declares; `undefined` if it gave no answer. */
+export type AbilitiesOf = (type: string) => Promise<Abilities | undefined>
 
 /** The fencing levels and devices for one target, as the fencer on host `here` needs them. May reject with `Intractable`. */
 export async function topologyOf(
   cluster: Cluster,
   here: number,
   target: NodeEntry,
-  actionsOf: ActionsOf,
+  abilitiesOf: AbilitiesOf,
 ): Promise<Topology> {
   const names = setOf(cluster.cib.nodes.items.map(one => one.name.toLowerCase()))
 
@@ -31,9 +33,12 @@ export async function topologyOf(
       hosts: hosts ? setOf(hosts.map(one => one.toLowerCase())) : null,
       plugs: setOf(plugs.map(one => one.toLowerCase())),
       provides: merged(meta, emptyContext).get('provides')?.text ?? null,
+      remapped: remappedIn(parameters),
+      onTimeout: readMs(parameters.get('pcmk_on_timeout') ?? ''),
     })
-    const actions = needsMetadata(settings) ? await actionsOf(type) : undefined
-    return deviceFor(settings, target.name.toLowerCase(), names, actions ? setOf(actions) : null)
+    const device = deviceFor(settings, target.name.toLowerCase(), names, null)
+    const abilities = mayReach(device) ? await abilitiesOf(type) : undefined
+    return abilities ? withAbilities(device, abilities) : device
   }
 
   const levels = matchingLevels(configurationOf(cluster)?.document.configuration, target)

@@ -5,6 +5,7 @@ import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import type { Regular } from '../../../gen/totem/types.ts'
 import type { NodeId } from '../../core/machine.ts'
 import { ringName } from '../../runtime/ring/ring-name.ts'
+import { isIsolated } from './fabric.ts'
 import { type Machine, type Process, violate, type World } from './world.ts'
 
 /**
@@ -30,7 +31,13 @@ export function watchBeliefs(world: World): void {
 
   function checkFenced(process: Process, { node, action, done }: FencingOver): void {
     const target = peerOf(process, node)
-    if (done && action !== 'on' && target && ringOf(target.processes.get('node')) === ringOf(process))
+    if (
+      done &&
+      action !== 'on' &&
+      target &&
+      !isIsolated(target) &&
+      ringOf(target.processes.get('node')) === ringOf(process)
+    )
       violate(world, 'fencedIsGone', `${process.machine.name} reports ${target.name} as fenced, which runs in its ring`)
   }
 

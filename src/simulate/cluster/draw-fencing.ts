@@ -47,7 +47,7 @@ export function drawFencing(r: Random, names: readonly string[], ring: readonly 
   }
   r.pick<() => void>([
     () => add('host-list', { pcmk_host_list: names.map(name => r.pick([name, name.toUpperCase()])).join(',') }),
-    () => add('list-action', { pcmk_delay_max: r.pick(['0', '2s']) }),
+    () => add('list-action', { pcmk_delay_max: r.pick(['0', '2s']) }, { listFails: r.fork(21).chance(0.3) }),
     () => add('unfencing', listed, {}, [pairs('meta_attributes', 'unfencing', { provides: 'unfencing' })]),
     () => add('status-action', {}, { lists: false }),
     () => add('no-host-check', { pcmk_host_check: 'none', pcmk_host_list: 'other' }),
@@ -76,6 +76,60 @@ export function drawFencing(r: Random, names: readonly string[], ring: readonly 
       switches.set(rsc, { ...wired, notFrom: node })
       if (r.chance(0.5)) constraints.push(tag('rsc_location', { id: `${rsc}-ban`, rsc, node, score: '-INFINITY' }))
     }
-  const summary = [...switches].map(([id, { notFrom }]) => (notFrom ? `${id} (not from ${notFrom})` : id)).join(', ')
-  return { devices, levels, constraints, switches, summary }
+  return { devices, levels, constraints, switches, summary: summaryOf(switches) }
+}
+
+/** Draws a level of two storage switches. Each shows in some way that a reboot must leave it off. */
+export function drawFabric(r: Random, ring: readonly string[]): DrawnFencing {
+  const unfences = r.chance(0.6)
+  const switches = new Map<string, PowerSwitch>()
+  const constraints: Tag[] = []
+
+  function device(id: string, kind: string, parameters: Tag['attributes'], meta: Tag['attributes']): Tag {
+    const attributes = pairs('instance_attributes', id, {
+      ip: id,
+      ...(r.chance(0.7) && { pcmk_host_list: ring.join(' ') }),
+      ...parameters,
+    })
+    return tag('primitive', { id, class: 'stonith', type: `fence_simulated_${kind}` }, [
+      attributes,
+      pairs('meta_attributes', id, meta),
+    ])
+  }
+  const devices = bothSupplies.map(path => {
+    const kind = r.pick(['automatic', 'target', ...(unfences ? ['port'] : ['off', 'remapped'])])
+    const id = `san-${path}-${kind}`
+    const notFrom = ring.length > 2 && kind !== 'target' && r.chance(0.3) ? r.pick(ring) : undefined
+    switches.set(id, {
+      plugs: new Map(ring.map(name => [name, name])),
+      supplies: [],
+      lists: true,
+      path,
+      ...(notFrom && { notFrom }),
+    })
+    if (notFrom) constraints.push(tag('rsc_location', { id: `${id}-ban`, rsc: id, node: notFrom, score: '-INFINITY' }))
+    const provides = unfences && (path === 'left' || kind !== 'automatic')
+    return device(
+      id,
+      kind,
+      kind === 'remapped' ? { [r.pick(['action', 'pcmk_reboot_action'])]: 'off' } : {},
+      provides ? { provides: 'unfencing' } : {},
+    )
+  })
+  if (unfences && r.chance(0.3))
+    devices.push(device('retired', 'automatic', {}, { provides: 'unfencing', 'target-role': 'Stopped' }))
+  const levels = [
+    tag('fencing-level', { id: 'fabric', 'target-pattern': '.*', index: 1, devices: [...switches.keys()].join() }),
+  ]
+  return {
+    devices,
+    levels,
+    constraints,
+    switches,
+    summary: `${summaryOf(switches)}${unfences ? ' with unfencing' : ''}`,
+  }
+}
+
+function summaryOf(switches: SiteSetup['switches']): string {
+  return [...switches].map(([id, { notFrom }]) => (notFrom ? `${id} (not from ${notFrom})` : id)).join(', ')
 }

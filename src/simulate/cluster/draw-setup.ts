@@ -4,7 +4,7 @@ import { printXml, type Tag, tag } from '../../formats/cib/print-xml.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { pairs } from './cib.ts'
 import { confFeatures, drawConf } from './draw-conf.ts'
-import { drawFencing, sbdFencing } from './draw-fencing.ts'
+import { drawFabric, drawFencing, sbdFencing } from './draw-fencing.ts'
 import { spares } from './draw-life-cycle.ts'
 import {
   drbdResource,
@@ -161,7 +161,6 @@ function drawSite(
   const storage = r.fork(8)
   const mayHaveStorage = !ticketing.geo && !ticketing.changing && remotes.length === 0 && ring.length > 1
   const [hasSbd, switched] = [mayHaveStorage && storage.chance(0.12), drawFencing(r, names, ring)]
-  const fencing = hasSbd ? sbdFencing : ticketing.changing ? fencingByName : switched
   const transientScores = r.chance(0.6) && remotes.length === 0
   const drawn = drawResources(r, names.length, ticketing, transientScores)
   const isDependent = (one: Tag): boolean => String(one.attributes.id).startsWith('shop')
@@ -169,6 +168,15 @@ function drawSite(
   const resources = copy ? [...drawn.filter(one => !isDependent(one)), ...copy] : drawn
   const ids = resources.map(one => String(one.attributes.id))
   const hasDrbd = mayHaveStorage && ids.includes(`${drbdResource}-clone`) && remembersBans(conf) && storage.chance(0.3)
+  const fabric = r.fork(20)
+  const hasFabric = mayHaveStorage && !hasDrbd && fabric.chance(0.2)
+  const fencing = hasSbd
+    ? sbdFencing
+    : hasFabric
+      ? drawFabric(fabric, ring)
+      : ticketing.changing
+        ? fencingByName
+        : switched
   const best = r.pick([1, 9])
   const scores = (name: string): Tag =>
     pairs('instance_attributes', name, {

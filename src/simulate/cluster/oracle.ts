@@ -6,6 +6,7 @@ import { rec } from '../../core/value.ts'
 import { type Watching, watchers } from '../sim-monitors.ts'
 import { clusterAt } from './daemon-state.ts'
 import type { Spec } from './daemons.ts'
+import { isIsolated } from './fabric.ts'
 import type { Unit } from './schedule.ts'
 import { replica } from './setup.ts'
 import { type Machine, type Site, violate, type World } from './world.ts'
@@ -72,7 +73,7 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
   function changeRole(machine: Machine, resource: string, promoted: boolean, active: boolean): void {
     const site = machine.site as Site
     const role = roleOf(world, site, resource, promoted)
-    if (!active) {
+    if (!active || isIsolated(machine)) {
       sendSignal(allSites, { kind: 'Deactivated', role }, machine.index)
       return
     }
@@ -96,6 +97,11 @@ export function createOracle(world: World, spec: Spec, excuses: (machine: Machin
     power,
     commissioned: power,
     role: changeRole,
+    // The resources of an isolated machine can do no harm.
+    isolation: machine => {
+      for (const [resource, { promoted }] of machine.resources)
+        for (const role of new Set([false, promoted])) changeRole(machine, resource, role, true)
+    },
     report: sendToSite,
     exited: ({ machine, unit }) => unit === 'node' && sendToSite(machine, { kind: 'crash' }),
     handlerFor: ({ machine }, kind) => {

@@ -72,6 +72,10 @@ export interface PowerSwitch {
   readonly notFrom?: string
   /** Whether its agent has the action `list`. */
   readonly lists: boolean
+  /** Its `list` always fails. */
+  readonly listFails?: boolean
+  /** A storage switch has one of each machine's two paths. */
+  readonly path?: Supply
 }
 
 export type Supply = 'left' | 'right'

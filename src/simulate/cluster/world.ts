@@ -73,6 +73,8 @@ export interface Machine {
   readonly agents: Set<RunningAgent>
   /** The power supplies that a fence device has switched off. The machine loses power when both are off. */
   readonly switchedOff: Set<Supply>
+  /** The paths to its storage that a fence device has closed. The machine is isolated when both are. */
+  readonly closedPaths: Set<Supply>
   /** The earliest time for the machine to boot, and for each daemon to start. */
   readonly notBefore: Record<Unit | 'boot', number>
   /** The units whose control socket file exists. The file remains when a daemon is killed. */
@@ -157,6 +159,8 @@ export interface Datagram extends Named {
 
 interface Observer {
   readonly power?: (machine: Machine) => void
+  /** The machine was isolated or reconnected. */
+  readonly isolation?: (machine: Machine) => void
   /** A resource became active or inactive. If `promoted` is true, `active` instead says whether it gained or lost the promoted role. */
   readonly role?: (machine: Machine, resource: string, promoted: boolean, active: boolean) => void
   /** Receives the ground truth, as signals of `spec/cluster/properties.mu` and `spec/cluster/disruptions.mu`. */
@@ -237,6 +241,7 @@ export function createWorld(
       revivals: new Map(),
       agents: new Set(),
       switchedOff: new Set(),
+      closedPaths: new Set(),
       notBefore: { boot: r.between(0, 1000), node: 0, booth: 0 },
       sockets: new Set(),
       on: false,

@@ -5,27 +5,36 @@ import { type ActionResult, codes, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
 import { type Outcome, pause, type RunControl, runProgram } from './program.ts'
 import { resultOf } from './results.ts'
-import { isSbdDevice } from './sbd.ts'
+import { isSbdDevice, type SbdSettings } from './sbd.ts'
 import { shippedAgent } from './shipped.ts'
 
 export interface FenceAgent {
   readonly file: string
   readonly args: readonly string[]
   readonly env: Readonly<Record<string, string>>
+  readonly maxOutput: number
 }
 
+/** In bytes. A hypervisor's `list` takes about 60 for each virtual machine. */
+export const maxOutput: number = 16 * 1024 * 1024
+
 /** Runs only files whose names begin with `fence_`, since the folders also hold system programs: `stonith:reboot` must not run. */
-export function findFenceAgent(given: string, paths: AgentPaths): FenceAgent | { readonly why: string } {
+export function findFenceAgent(
+  given: string,
+  paths: AgentPaths,
+  sbd: SbdSettings = {},
+): FenceAgent | { readonly why: string } {
   const type = isSbdDevice(given) ? 'fence_sbd' : given
-  const env = { PATH: paths.path, LC_ALL: 'C' }
+  // As under Pacemaker. `PCMK_service` turns off the agents' own timeouts, which would end a slow device before `stonith-timeout`.
+  const env = { ...sbd, PATH: paths.path, LC_ALL: 'C', PCMK_service: 'pacemaker-fenced' }
   const found = type.startsWith('fence_')
     ? paths.find(paths.fenceFolders, type)
     : { why: `${paths.fenceFolders[0]}/${type}: fence agents are named fence_…` }
-  if ('file' in found) return { file: found.file, args: [], env }
+  if ('file' in found) return { file: found.file, args: [], env, maxOutput }
   const [file, ...args] = shippedAgent('stonith', '', type) ?? []
   return file === undefined
     ? found
-    : { file, args, env: { ...env, ...(paths.nodes !== undefined && { MUSTER_NODES: paths.nodes }) } }
+    : { file, args, maxOutput, env: { ...env, ...(paths.nodes !== undefined && { MUSTER_NODES: paths.nodes }) } }
 }
 
 interface FenceAction {
@@ -34,8 +43,8 @@ interface FenceAction {
   /** Milliseconds for all attempts together. The device's `pcmk_…_timeout` overrides it. */
   readonly timeout: number
   readonly target?: Target
-  /** The agent's argument that names the target. */
-  readonly argument?: string
+  /** The parameters in the agent's metadata. */
+  readonly declared?: ReadonlySet<string> | undefined
   readonly revoked?: AbortSignal | undefined
 }
 
@@ -45,10 +54,10 @@ export async function runFenceAgent(
   request: FenceAction,
   control: RunControl,
 ): Promise<ActionResult> {
-  const { action, parameters, target, argument } = request
+  const { action, parameters, target, declared } = request
   const timeout = readMs(parameters.get(`pcmk_${action}_timeout`) ?? '') ?? request.timeout
   const attempts = readNumber(parameters.get(`pcmk_${action}_retries`) ?? '')
-  const input = fenceInput(action, parameters, target, argument)
+  const input = fenceInput(action, parameters, target, declared)
   const began = control.system.clock.now()
   for (let attempt = 1; ; attempt++) {
     if (request.revoked?.aborted) return { status: statuses.done, code: codes.generic, reason: 'it has returned' }
@@ -58,6 +67,7 @@ export async function runFenceAgent(
     if (!failed || !mayRetry(attempt, attempts, elapsed, Math.floor(timeout)))
       return fenceResult(outcome, action, timeout)
     await pause(retryDelay, control)
+    if (control.system.clock.now() >= began + timeout) return fenceResult(outcome, action, timeout)
   }
 }
 

@@ -2,8 +2,9 @@ import { succeeded } from '../../../../gen/cluster/agent-calls.ts'
 import { delayRange, isQuery, supportedAction } from '../../../../gen/cluster/fence-devices.ts'
 import { readMs } from '../../../formats/cib/data-types.ts'
 import { type FenceAgent, fenceResult, findFenceAgent, runFenceAgent } from './fence-agent.ts'
-import { fenceInput, plugOf, valueFor } from './fence-input.ts'
-import { type FenceTraits, readFenceTraits } from './fence-traits.ts'
+import { fenceInput, valueFor } from './fence-input.ts'
+import { fenceLists } from './fence-list.ts'
+import { type FenceTraits, readFenceTraits, traitsIn } from './fence-traits.ts'
 import { type ActionResult, codes, type Fencing, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
 import { pause, type RunControl, runProgram } from './program.ts'
@@ -16,16 +17,22 @@ interface FenceDevices {
   readonly fence: (fencing: Fencing, control: RunControl) => Promise<ActionResult>
 }
 
+interface Resolved {
+  readonly agent: FenceAgent | { readonly why: string }
+  readonly parameters: Operation['parameters']
+}
+
 const done: ActionResult = { status: statuses.done, code: codes.ok }
 
 export function fenceDevices(paths: AgentPaths): FenceDevices {
+  const findInList = fenceLists()
   const known = new Map<string, FenceTraits>()
   /** Fence agents have no start action. A device counts as started on this node once the monitor run by its start has succeeded. */
   const started = new Set<string>()
 
   async function run(operation: Operation, control: RunControl): Promise<ActionResult> {
-    const { resource, type, task, interval, parameters, timeout } = operation
-    const agent = findFenceAgent(type, paths)
+    const { resource, type, task, interval, timeout } = operation
+    const { agent, parameters } = resolve(operation, control)
     if (task === 'monitor' && interval === 0) return started.has(resource) ? done : { ...done, code: codes.notRunning }
     if (task === 'stop') {
       started.delete(resource)
@@ -43,8 +50,10 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
         return runFenceAgent(agent, { action: task, parameters, timeout }, control)
       case 'meta-data':
       case 'validate-all': {
-        const input = fenceInput(task === 'meta-data' ? 'metadata' : task, parameters)
-        return fenceResult(await runProgram({ ...agent, input }, control), task, timeout)
+        const input = task === 'meta-data' ? fenceInput('metadata', new Map()) : fenceInput(task, parameters)
+        const ended = fenceResult(await runProgram({ ...agent, input }, control), task, timeout)
+        if (task === 'meta-data' && succeeded(ended.status, ended.code)) remember(type, traitsIn(ended.output ?? ''))
+        return ended
       }
       default:
         return unimplemented('stonith', task)
@@ -52,52 +61,38 @@ export function fenceDevices(paths: AgentPaths): FenceDevices {
   }
 
   async function fence(fencing: Fencing, control: RunControl): Promise<ActionResult> {
-    const { device, action, target, timeout, revoked } = fencing
-    const agent = findFenceAgent(device.type, paths)
+    const { device, action, target, timeout, revoked, undelayed, startBy = Infinity } = fencing
+    const { agent, parameters } = resolve(device, control)
     if ('why' in agent) return notInstalled(agent.why)
-    if (action === 'list') return findInList(agent, fencing, control)
-    const { reboot = null, argument = 'port' } = (await traitsOf(device.type, agent, control)) ?? {}
+    if (action === 'list') return findInList(agent, { ...fencing, device: { ...device, parameters } }, control)
+    if (!known.has(device.type)) remember(device.type, await readFenceTraits(agent, control))
+    const traits = known.get(device.type)
     const signal = revoked ? AbortSignal.any([control.signal, revoked]) : control.signal
-    if (!isQuery(action)) await pause(fencingDelay(fencing, control.system.random), { ...control, signal })
-    const possible = supportedAction(action, reboot)
+    if (!isQuery(action) && !undelayed)
+      await pause(fencingDelay(fencing, control.system.random), { ...control, signal })
+    if (control.system.clock.now() > startBy)
+      return { ...done, code: codes.generic, reason: "the members' consent has lapsed", inconclusive: true }
+    const possible = supportedAction(action, traits?.abilities.actions.has('reboot') ?? null)
     return runFenceAgent(
       agent,
-      { action: possible, parameters: device.parameters, timeout, target, argument, revoked },
+      { action: possible, parameters, timeout, target, declared: traits?.parameters, revoked },
       control,
     )
   }
 
-  async function traitsOf(type: string, agent: FenceAgent, control: RunControl): Promise<FenceTraits | undefined> {
-    const traits = known.get(type) ?? (await readFenceTraits(agent, control))
-    if (traits) known.set(type, traits)
-    return traits
+  function remember(type: string, traits: FenceTraits | undefined): void {
+    if (traits?.abilities.actions.size) known.set(type, traits)
   }
 
-  return {
-    run: (operation, control) => run(forAgent(operation), control),
-    fence: (fencing, control) => fence({ ...fencing, device: forAgent(fencing.device) }, control),
+  function resolve({ type, parameters }: Fencing['device'], { system }: RunControl): Resolved {
+    const sbd = system.sbdSettings?.() ?? {}
+    return {
+      agent: findFenceAgent(type, paths, sbd),
+      parameters: isSbdDevice(type) ? sbdParameters(type, parameters, sbd) : parameters,
+    }
   }
-}
 
-function forAgent<T extends Fencing['device']>(device: T): T {
-  return isSbdDevice(device.type) ? { ...device, parameters: sbdParameters(device.type, device.parameters) } : device
-}
-
-/** Succeeds if the `list` action names the target. Agents print a line for each plug: `PLUG` or `PLUG,ALIAS`, some with its state. */
-async function findInList(
-  agent: FenceAgent,
-  { device: { parameters }, target, timeout }: Fencing,
-  control: RunControl,
-): Promise<ActionResult> {
-  const { output = '', ...ended } = await runFenceAgent(agent, { action: 'list', parameters, timeout }, control)
-  const plug = plugOf(target.name, parameters)
-  const listed = output
-    .toLowerCase()
-    .split(/[\s,;]+/)
-    .includes(plug.toLowerCase())
-  return listed || ended.code !== codes.ok
-    ? ended
-    : { ...ended, code: codes.generic, reason: `it does not list ${plug}` }
+  return { run, fence }
 }
 
 /** Draws the delay before a node is fenced. `pcmk_delay_base` may differ by target. */

@@ -3,15 +3,15 @@ import { fencingDelay } from './fence-devices.ts'
 import { fenceInput } from './fence-input.ts'
 
 const target = { name: 'beta', id: 2 }
-const lines = (parameters: Readonly<Record<string, string>>, action = 'reboot', defaultArgument?: string) =>
-  fenceInput(action, new Map(Object.entries(parameters)), target, defaultArgument)
+const lines = (parameters: Readonly<Record<string, string>>, action = 'reboot', declared?: Set<string>) =>
+  fenceInput(action, new Map(Object.entries(parameters)), target, declared)
     .split('\n')
     .slice(0, -1)
 
 test('a fence agent receives the action, the target and its own parameters', () => {
   const parameters = { ip: '10.0.0.1', pcmk_host_list: 'beta', pcmk_reboot_timeout: '60', action: 'off', provides: 'x' }
-  expect(lines(parameters)).toEqual(['action=reboot', 'nodename=beta', 'nodeid=2', 'port=beta', 'ip=10.0.0.1'])
-  expect(lines({}, 'off', 'plug')).toEqual(['action=off', 'nodename=beta', 'nodeid=2', 'plug=beta'])
+  expect(lines(parameters)).toEqual(['action=off', 'nodename=beta', 'nodeid=2', 'port=beta', 'ip=10.0.0.1'])
+  expect(lines({}, 'off', new Set(['plug']))).toEqual(['action=off', 'nodename=beta', 'plug=beta'])
 })
 
 test.each([
@@ -29,6 +29,15 @@ test('pcmk_host_argument may be none, and an action may have another name', () =
   expect(lines({ pcmk_host_argument: 'none', pcmk_reboot_action: 'cycle' })).toEqual([
     ...['action=cycle', 'nodename=beta', 'nodeid=2'],
   ])
+})
+
+test.each([
+  [{ action: 'reboot' }, 'reboot off on'],
+  [{ action: 'off' }, 'off off on'],
+  [{ action: 'cut' }, 'cut cut on'],
+  [{ action: 'off', pcmk_reboot_action: 'cycle' }, 'cycle off on'],
+])('with %o the actions are %s', (parameters, actions) => {
+  expect(['reboot', 'off', 'on'].map(one => lines(parameters, one)[0].slice(7)).join(' ')).toBe(actions)
 })
 
 test('no parameter can add a line of its own', () => {

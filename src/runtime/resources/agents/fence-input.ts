@@ -1,3 +1,5 @@
+import { remappedActions } from '../../../../gen/cluster/fence-devices.ts'
+import { mapOf, type SortedMap } from '../../../core/value.ts'
 import type { Fencing } from './operation.ts'
 
 export type Target = Fencing['target']
@@ -6,19 +8,21 @@ export type Target = Fencing['target']
 const fencerParameters = /^pcmk_|^action$|^provides$|^stonith-timeout$|^crm_feature_set$|CRM_meta/i
 
 /**
- * Builds the standard input of a fence agent: `key=value` lines (fence-agents, "FenceAgentAPI"). `defaultArgument` is the agent's
- * argument that names the target, unless `pcmk_host_argument` overrides it.
+ * Builds the standard input of a fence agent: `key=value` lines (fence-agents, "FenceAgentAPI"). `declared` has the parameters in
+ * the agent's metadata. An agent without metadata gets both `nodeid` and `port`.
  */
 export function fenceInput(
   action: string,
   parameters: ReadonlyMap<string, string>,
   target?: Target,
-  defaultArgument = 'port',
+  declared: ReadonlySet<string> = new Set(['nodeid', 'port']),
 ): string {
-  const input = new Map([['action', parameters.get(`pcmk_${action}_action`) ?? action]])
+  const input = new Map([['action', remappedIn(parameters).get(action) ?? action]])
   if (target !== undefined) {
-    input.set('nodename', target.name).set('nodeid', String(target.id))
-    const argument = parameters.get('pcmk_host_argument') ?? defaultArgument
+    input.set('nodename', target.name)
+    if (declared.has('nodeid')) input.set('nodeid', String(target.id))
+    const argument =
+      parameters.get('pcmk_host_argument') ?? (declared.has('plug') && !declared.has('port') ? 'plug' : 'port')
     const given = parameters.get(argument)?.toLowerCase() ?? 'dynamic'
     if (argument.toLowerCase() !== 'none' && given === 'dynamic') input.set(argument, plugOf(target.name, parameters))
   }
@@ -27,6 +31,15 @@ export function fenceInput(
   for (const [name, value] of input)
     if (/[\r\n]/.test(name + value)) throw new Error(`parameter ${name.split(/[\r\n]/, 1)[0]} has a line break`)
   return [...input].map(([name, value]) => `${name}=${value}\n`).join('')
+}
+
+/** The actions that the agent gets under another name. */
+export function remappedIn(parameters: ReadonlyMap<string, string>): SortedMap<string, string> {
+  const explicit = [...parameters].flatMap(([name, value]) => {
+    const action = /^pcmk_(.+)_action$/.exec(name)?.[1]
+    return action === undefined ? [] : [[action, value] as const]
+  })
+  return remappedActions(mapOf(explicit), parameters.get('action') ?? '')
 }
 
 function isDynamic(value: string): boolean {

@@ -22,6 +22,10 @@ only when the process is gone. For trials: it cuts no power.</longdesc>
       <content type="string" default="node-%i/pid"/>
       <shortdesc lang="en">File that names the process; %n stands for the node's name, %i for its id</shortdesc>
     </parameter>
+    <parameter name="nodeid" unique="0" required="0">
+      <content type="integer"/>
+      <shortdesc lang="en">Id of the target, which the cluster supplies</shortdesc>
+    </parameter>
   </parameters>
   <actions>
     <action name="reboot"/>

@@ -1,30 +1,52 @@
+import type { Abilities } from '../../../../gen/cluster/fence-devices.ts'
+import { rec, setOf } from '../../../core/value.ts'
+import { readBoolean } from '../../../formats/cib/data-types.ts'
 import type { FenceAgent } from './fence-agent.ts'
 import { type RunControl, runProgram } from './program.ts'
 
 /** The parts of a fence agent's metadata that affect how it is called. */
 export interface FenceTraits {
-  /** Whether the agent has the action `reboot`. If not, `off` is used instead. */
-  readonly reboot: boolean
-  /** The argument that names the target. */
-  readonly argument: string
+  readonly abilities: Abilities
+  readonly parameters: ReadonlySet<string>
 }
+
+type Attributes = ReadonlyMap<string, string>
 
 const timeoutMs = 5_000
 
-/** Returns undefined if the agent prints no usable metadata. Such an agent may still be able to fence. */
+/** Returns undefined if the agent prints no metadata. Such an agent may still be able to fence. */
 export async function readFenceTraits(agent: FenceAgent, control: RunControl): Promise<FenceTraits | undefined> {
   const request = { ...agent, input: 'action=metadata\n' }
   const outcome = await runProgram(request, { ...control, until: control.system.clock.now() + timeoutMs })
-  if (outcome.kind !== 'exited' || outcome.code !== 0) return undefined
-  const [actions, parameters] = [namesIn(outcome.output, 'action'), namesIn(outcome.output, 'parameter')]
-  if (actions.length === 0) return undefined
-  const argument = parameters.includes('plug') && !parameters.includes('port') ? 'plug' : 'port'
-  return { reboot: actions.includes('reboot'), argument }
+  return outcome.kind === 'exited' && outcome.code === 0 ? traitsIn(outcome.output) : undefined
 }
 
-/** Uses a regular expression, since the metadata of many agents is not well-formed XML. */
-export function namesIn(metadata: string, element: 'action' | 'parameter'): string[] {
-  return [...metadata.matchAll(new RegExp(`<${element}\\s[^<>]*\\bname=["']([^"']*)`, 'g'))].map(
-    found => found[1] ?? '',
+/** Uses regular expressions, since the metadata of many agents is not well-formed XML. */
+export function traitsIn(metadata: string): FenceTraits {
+  const markup = metadata.replace(/<!--.*?(?:-->|$)|<!\[CDATA\[.*?(?:\]\]>|$)/gs, '')
+  const actions = elementsIn(markup, 'action')
+  const marked = (...marks: readonly string[]) =>
+    setOf(namesOf(actions.filter(one => marks.some(mark => readBoolean(one.get(mark) ?? '') === true))))
+  return {
+    // `required` is the former name of `automatic`.
+    abilities: rec({
+      actions: setOf(namesOf(actions)),
+      automatic: marked('automatic', 'required'),
+      onTarget: marked('on_target'),
+    }),
+    parameters: new Set(namesOf(elementsIn(markup, 'parameter'))),
+  }
+}
+
+function elementsIn(markup: string, name: string): readonly Attributes[] {
+  return [...markup.matchAll(new RegExp(`<${name}\\s[^<>]*`, 'g'))].map(
+    ([tag]) =>
+      new Map(
+        [...tag.matchAll(/(?<![\w-])([\w-]+)\s*=\s*["']([^"']*)/g)].map(([, key = '', value = '']) => [key, value]),
+      ),
   )
+}
+
+function namesOf(elements: readonly Attributes[]): string[] {
+  return elements.flatMap(one => one.get('name') ?? [])
 }

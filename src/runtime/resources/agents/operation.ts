@@ -28,10 +28,16 @@ export interface Fencing {
   readonly timeout: number
   /** Once this is aborted, the agent is not started, nor started again. An agent that is running is left to finish. */
   readonly revoked?: AbortSignal
+  /** The device's delays do not apply. */
+  readonly undelayed?: boolean
+  /** The agent is not started after this time, on the scale of `clock.now()`. */
+  readonly startBy?: number | undefined
 }
 
 /** The result of an action. */
 export interface ActionResult {
+  /** Only for fencing: there is no list of targets, or `startBy` has passed. */
+  readonly inconclusive?: true
   /** As Pacemaker records it in `op-status`; see `statuses`. */
   readonly status: number
   /** An OCF exit code, even for agents of other standards. */

@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream'
 
-/** The most output that is captured from each stream. */
+/** The most output that is captured from a stream by default. */
 export const maxBytes = 64 * 1024
 
 interface CapturedOutput {
@@ -13,28 +13,29 @@ interface CapturedOutput {
  * Captures the beginning or the end of a stream. Excess output is read at a limited rate and dropped: a program that prints endlessly
  * blocks on its pipe instead of keeping this process busy, and one that merely prints a lot still finishes.
  */
-export function captureOutput(stream: Readable, part: 'beginning' | 'end'): CapturedOutput {
-  const capacity = part === 'beginning' ? maxBytes : 2 * maxBytes
+export function captureOutput(stream: Readable, part: 'beginning' | 'end', limit: number = maxBytes): CapturedOutput {
+  const capacity = part === 'beginning' ? limit : 2 * limit
   let buffer = Buffer.alloc(0)
   let size = 0
   let seen = 0
   let draining = false
 
   function take(bytes: Buffer): void {
-    if (buffer.length === 0) buffer = Buffer.allocUnsafe(capacity)
+    if (buffer.length < Math.min(capacity, size + bytes.length))
+      buffer = Buffer.concat([buffer], Math.min(capacity, 2 * (size + bytes.length)))
     if (part === 'beginning') {
       size += bytes.copy(buffer, size)
       return
     }
-    const last = bytes.subarray(-maxBytes)
-    if (size + last.length > capacity) size = buffer.copy(buffer, 0, size - (maxBytes - last.length), size)
+    const last = bytes.subarray(-limit)
+    if (size + last.length > capacity) size = buffer.copy(buffer, 0, size - (limit - last.length), size)
     size += last.copy(buffer, size)
   }
 
   stream.on('data', (bytes: Buffer) => {
     take(bytes)
     seen += bytes.length
-    if (seen <= maxBytes || draining) return
+    if (seen <= limit || draining) return
     stream.pause()
     setTimeout(() => stream.resume(), 10)
   })
@@ -42,7 +43,7 @@ export function captureOutput(stream: Readable, part: 'beginning' | 'end'): Capt
   stream.on('error', () => {})
 
   return {
-    text: () => buffer.toString('utf8', part === 'end' ? Math.max(0, size - maxBytes) : 0, size),
+    text: () => buffer.toString('utf8', part === 'end' ? Math.max(0, size - limit) : 0, size),
     drain: () => {
       draining = true
       stream.resume()

@@ -10,6 +10,7 @@ import { captureOutput } from './output-capture.ts'
 import type { Found } from './paths.ts'
 import { openPipe } from './pipes.ts'
 import { type Child, posixSpawn } from './posix-spawn.ts'
+import type { SbdSettings } from './sbd.ts'
 
 export interface Program {
   readonly file: string
@@ -18,6 +19,8 @@ export interface Program {
   readonly env: Readonly<Record<string, string>>
   /** The text on standard input, which is /dev/null by default. */
   readonly input?: string
+  /** How many bytes of standard output are captured; 64 KiB by default. */
+  readonly maxOutput?: number
   /** Without it, the program runs as the node's user. */
   readonly account?: Account | undefined
 }
@@ -38,6 +41,7 @@ export interface AgentSystem {
   readonly installedTools?: () => ToolsOf
   readonly writeTools?: (folder: string, socket: string) => void
   readonly sbdRuns?: () => boolean
+  readonly sbdSettings?: () => SbdSettings
   /** The user for alert agents, if it differs from the node's. */
   readonly alertAccount?: () => Account | undefined
   /** Where systemd reads overrides of units that last until the next boot. */
@@ -90,7 +94,7 @@ export function spawnProgram(program: Program, control: RunControl): Promise<Out
   if ('kind' in launched) return Promise.resolve(launched)
   const { child, stdin, stdout, stderr } = launched
   if (child.pid !== undefined && control.spawned) child.once('exit', control.spawned(child.pid))
-  const output = captureOutput(stdout, 'beginning')
+  const output = captureOutput(stdout, 'beginning', program.maxOutput)
   const errors = captureOutput(stderr, 'end')
   const errorText = () => control.conceal?.(errors.text()) ?? errors.text()
   const closed = Promise.all([stdout, stderr].map(stream => new Promise(done => stream.once('close', done))))

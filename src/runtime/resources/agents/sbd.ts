@@ -1,6 +1,9 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { readSbd } from '../../../formats/sbd.ts'
 
+/** The `SBD_…` variables. */
+export type SbdSettings = Readonly<Record<string, string>>
+
 const pidFile = '/run/sbd.pid'
 const settingsFiles = ['/etc/default/sbd', '/etc/sysconfig/sbd']
 
@@ -12,19 +15,26 @@ export function isSbdDevice(type: string): boolean {
 export function sbdParameters(
   type: string,
   given: ReadonlyMap<string, string>,
-  configured: () => string = configuredDevices,
+  settings: SbdSettings,
 ): ReadonlyMap<string, string> {
   // As under Pacemaker: the agent's own timeout of 30 s would end it before a longer `msgwait`.
   const parameters = new Map([['disable_timeout', 'true'], ...given])
-  if (type !== 'external/sbd') return parameters
-  const devices = (given.get('sbd_device') || configured()).split(/[;\s]+/).filter(Boolean)
+  if (type !== 'external/sbd' && given.has('devices')) return parameters
+  // Only recent versions of the agent read `SBD_DEVICE` themselves.
+  const devices = (given.get('sbd_device') || settings.SBD_DEVICE || '').split(/[;\s]+/).filter(Boolean)
   for (const name of ['sbd_device', 'crashdump', 'timeout_bypass']) parameters.delete(name)
   return parameters.set('devices', devices.join(','))
 }
 
-function configuredDevices(): string {
+/** Empty if there is no readable file, which must not keep other devices from fencing. */
+export function sbdSettings(): SbdSettings {
   const file = settingsFiles.find(existsSync)
-  return (file && readSbd(readFileSync(file, 'utf8'), file).settings.get('SBD_DEVICE')?.value) ?? ''
+  try {
+    const settings = file ? [...readSbd(readFileSync(file, 'utf8').replaceAll('\0', ''), file).settings] : []
+    return Object.fromEntries(settings.map(([name, { value }]) => [name, value]))
+  } catch {
+    return {}
+  }
 }
 
 /** Whether sbd runs on this machine, holds a watchdog device open, and has a disk in its settings. */
@@ -34,7 +44,7 @@ export function sbdRuns(): boolean {
     const pid = Number(readFileSync(pidFile, 'utf8'))
     if (!readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sbd: inquisitor')) return false
     const opened = readdirSync(`/proc/${pid}/fd`).map(fd => readlinkSync(`/proc/${pid}/fd/${fd}`))
-    return opened.some(file => file.startsWith('/dev/watchdog')) && configuredDevices() !== ''
+    return opened.some(file => file.startsWith('/dev/watchdog')) && Boolean(sbdSettings().SBD_DEVICE)
   } catch {
     return false
   }

@@ -5,7 +5,7 @@ import { openInFlight } from './in-flight.ts'
 import { findIn } from './paths.ts'
 import { writePidFile } from './pid-file.ts'
 import { type AgentSystem, spawnProgram } from './program.ts'
-import { sbdRuns } from './sbd.ts'
+import { sbdRuns, sbdSettings } from './sbd.ts'
 import { writeTools } from './tool-folder.ts'
 import { installedTools } from './tools.ts'
 
@@ -21,6 +21,7 @@ export const realAgents: AgentSystem = {
   installedTools,
   writeTools,
   sbdRuns,
+  sbdSettings,
   alertAccount: () => (process.geteuid?.() === 0 ? clusterAccount() : undefined),
   unitFolder: '/run/systemd/system',
 }

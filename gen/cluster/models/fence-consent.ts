@@ -1,0 +1,722 @@
+// Written by `npm run gen` from spec/cluster/models/fence-consent.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, emptyMap, emptySet, has, pairs, put, size, union, without } from '../../../src/core/ops.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import type { Call, Device, Level, Topology } from '../../cluster/fence-levels.ts'
+import {
+  type FencingFailed,
+  FencingFailedShape,
+  type SwitchOnTimedOut,
+  SwitchOnTimedOutShape,
+} from '../../cluster/fence-scheduler.ts'
+import {
+  type FencingOver,
+  FencingOverShape,
+  type Request,
+  type Shoot,
+  ShootShape,
+  type Shot,
+  ShotShape,
+  type Survey,
+  SurveyShape,
+  type Surveyed,
+  SurveyedShape,
+} from '../../cluster/fencer.ts'
+import {
+  type Announce,
+  AnnounceShape,
+  type Announced,
+  AnnouncedShape,
+  type CibWord,
+  type FencingOrdered,
+  FencingOrderedShape,
+  type Order,
+  type ProtocolAgreed,
+  ProtocolAgreedShape,
+  type Serving,
+  ServingShape,
+} from '../../cluster/messages.ts'
+import { working } from '../../cluster/models/abstract-ring.ts'
+import { type CastWord, CastWordShape, type GotWord, GotWordShape } from '../../cluster/models/watchdog.ts'
+import { protocolVersion } from '../../cluster/versions.ts'
+import { type Regular, RegularShape } from '../../totem/types.ts'
+
+/** The fencers of three members switch the two devices of node 4 off and on, while the ring splits and merges. */
+
+const file = 'spec/cluster/models/fence-consent.mu'
+
+/**
+ * Environment inputs. `Demand`: the members of this node's ring receive a request. `Bar`: this node may not use these devices.
+ * (spec/cluster/models/fence-consent.mu:13)
+ */
+export type Demand = Rec & { readonly kind: 'Demand'; readonly action: string }
+
+/** spec/cluster/models/fence-consent.mu:14 */
+export type Bar = Rec & { readonly kind: 'Bar'; readonly left: boolean; readonly right: boolean }
+
+/** A device has acted. (spec/cluster/models/fence-consent.mu:16) */
+export type Acted = Rec & { readonly kind: 'Acted'; readonly device: string; readonly action: string }
+
+export const DemandShape: RecordShape = {
+  kind: 'record',
+  name: 'Demand',
+  tag: true,
+  fields: [{ name: 'action', shape: { kind: 'text' } }],
+}
+
+export const BarShape: RecordShape = {
+  kind: 'record',
+  name: 'Bar',
+  tag: true,
+  fields: [{ name: 'left', shape: { kind: 'bool' } }, { name: 'right', shape: { kind: 'bool' } }],
+}
+
+export const ActedShape: RecordShape = {
+  kind: 'record',
+  name: 'Acted',
+  tag: true,
+  fields: [{ name: 'device', shape: { kind: 'text' } }, { name: 'action', shape: { kind: 'text' } }],
+}
+
+const acts$ = maker<Acts>('kind', 'device', 'action')
+const ProtocolAgreed$ = maker<ProtocolAgreed>('kind', 'protocol')
+const HasQuorum$ = maker<CibWord>('kind', 'now')
+const Announce$ = maker<Announce>('kind', 'word')
+const Fence$ = maker<Order>('kind', 'node', 'action')
+const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
+const CastWord$ = maker<CastWord>('kind', 'payload')
+const Serving$ = maker<Serving>('kind', 'quorate')
+const Request$ = maker<Request>(
+  'name',
+  'action',
+  'timeout',
+  'delay',
+  'barred',
+  'succeeded',
+  'undelayed',
+  'restoring',
+  'othersTried',
+  'needsConsent',
+)
+const FencingOrdered$ = maker<FencingOrdered>('kind', 'node', 'request', 'origin')
+const Announced$ = maker<Announced>('kind', 'word', 'from')
+const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
+const Topology$ = maker<Topology>('levels', 'devices')
+const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
+const Acted$ = maker<Acted>('kind', 'device', 'action')
+const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
+
+export interface FencerHostConfig {
+  readonly fabric: boolean
+  readonly target: NodeId
+  /** The actions of the device `left` that only the target may call. */
+  readonly onTarget: SortedSet<string>
+}
+
+export interface FencerHostState {
+  readonly view: SortedSet<NodeId>
+  readonly unreported: SortedSet<NodeId>
+  readonly unusable: SortedSet<string>
+  readonly demanded: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type FencerHostGiven = Given<FencerHostConfig>
+type FencerHostReading = Reading<FencerHostConfig, FencerHostState>
+type FencerHostWork = Work<FencerHostConfig, FencerHostState>
+
+type Acts = Rec & { readonly kind: 'acts'; readonly device: string; readonly action: string }
+const acts = (device: string, action: string): Acts => acts$({ kind: 'acts', device, action })
+
+/** The state before `start`. */
+function freshOfFencerHost(): FencerHostState {
+  return {
+    view: emptySet<NodeId>(),
+    unreported: emptySet<NodeId>(),
+    unusable: emptySet<string>(),
+    demanded: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfFencerHost(state: FencerHostState): Open<FencerHostState> {
+  return {
+    view: state.view,
+    unreported: state.unreported,
+    unusable: state.unusable,
+    demanded: state.demanded,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfFencerHost(name: string): Reaction<FencerHostWork> {
+  return match<string, Reaction<FencerHostWork>>(name)
+    .with('start', () => () => {})
+    .with('Bar', () => (x, { body }) => onBar(x, body as Bar))
+    .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
+    .with('Demand', () => (x, { body }) => onDemand(x, body as Demand))
+    .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
+    .with('GotWord', () => (x, { body }) => onGotWord(x, body as GotWord))
+    .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
+    .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
+    .with('acts', () => (x, { body }) => onActs(x, body as Acts))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fence-consent.mu:34 */
+function onBar(x: FencerHostWork, { left, right }: Bar): void {
+  const { state } = x
+  if (!x.asked(0, !state.demanded)) return x.refuse(0) // the bans are fixed
+  state.unusable = x.wrote(
+    1,
+    setOf<string>(
+      pairs(mapOf<string, boolean>([['left', left], ['right', right]])).filter(([d, barred]) => barred).map(
+        ([d, barred]) => d
+      ),
+    ),
+  )
+}
+
+/** spec/cluster/models/fence-consent.mu:38 */
+function onRegular(x: FencerHostWork, { members }: Regular): void {
+  const { state } = x
+  state.view = x.wrote(2, members)
+  state.unreported = x.wrote(3, members)
+  x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: protocolVersion }))
+  x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: size(state.view) > 1 }) }))
+}
+
+/** spec/cluster/models/fence-consent.mu:44 */
+function onDemand(x: FencerHostWork, { action }: Demand): void {
+  const { config, state } = x
+  if (!x.asked(4, size(state.view) > 1)) return x.refuse(4) // a request needs quorum
+  x.emit(Announce$({
+    kind: 'Announce',
+    word: Asked$({ kind: 'Asked', id: 0, order: Fence$({ kind: 'Fence', node: config.target, action }), base: 0 }),
+  }))
+}
+
+/** spec/cluster/models/fence-consent.mu:48 */
+function onAnnounce(x: FencerHostWork, { word: msg }: Announce): void {
+  x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
+}
+
+/** spec/cluster/models/fence-consent.mu:49 */
+function onGotWord(x: FencerHostWork, { payload, from: from2 }: GotWord): void {
+  const { state } = x
+  if (payload.kind === 'HasQuorum') {
+    const { now } = payload
+    state.unreported = x.wrote(5, without(state.unreported, setOf<NodeId>([from2])))
+    if (x.asked(6, size(state.unreported) === 0)) {
+      x.emit(Serving$({ kind: 'Serving', quorate: now }))
+    }
+  } else if (payload.kind === 'Asked') {
+    const { order } = payload
+    if (order.kind === 'Fence') {
+      const { node, action } = order
+      state.demanded = x.wrote(7, true)
+      const request = Request$({
+        name: 'd',
+        action,
+        timeout: 1000,
+        delay: 0,
+        barred: state.unusable,
+        succeeded: emptySet<Call>(),
+        undelayed: false,
+        restoring: false,
+        othersTried: null,
+        needsConsent: false,
+      })
+      x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin: from2 }))
+    } else {}
+  } else {
+    x.emit(Announced$({ kind: 'Announced', word: payload, from: from2 }))
+  }
+}
+
+/** spec/cluster/models/fence-consent.mu:64 */
+function onSurvey(x: FencerHostWork, { node }: Survey): void {
+  const { config } = x
+  const right = alter(working, { name: 'right', automatic: config.fabric })
+  const level = Level$({ index: 1, selector: 'd', byName: true, devices: List.of<string>('left', 'right') })
+  x.emit(Surveyed$({
+    kind: 'Surveyed',
+    node,
+    topology: Topology$({
+      levels: List.of<Level>(level),
+      devices: List.of<Device>(alter(right, { name: 'left', onTarget: config.onTarget }), right),
+    }),
+  }))
+}
+
+/** spec/cluster/models/fence-consent.mu:75 */
+function onShoot(x: FencerHostWork, { device, action }: Shoot): void {
+  x.arm(acts(device, action), 1000)
+}
+
+/** spec/cluster/models/fence-consent.mu:76 */
+function onActs(x: FencerHostWork, { device, action }: Acts): void {
+  const { config } = x
+  x.emit(Acted$({ kind: 'Acted', device, action }))
+  x.emit(Shot$({ kind: 'Shot', device, node: config.target, done: true, inconclusive: false }))
+}
+
+const settingsOfFencerHost: Settings<FencerHostConfig> = {
+  fields: [
+    { name: 'fabric', shape: { kind: 'bool' }, optional: true },
+    { name: 'target', shape: { kind: 'node' }, optional: true },
+    { name: 'onTarget', shape: { kind: 'set', of: { kind: 'text' } }, optional: true },
+  ],
+  defaults: {
+    fabric: () => false,
+    target: () => 4,
+    onTarget: () => emptySet<string>(),
+  },
+  requires: [],
+}
+
+const sitesOfFencerHost: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 35, column: 10, text: 'not demanded', reason: 'the bans are fixed' },
+  /* 1 */ { kind: 'assign', file, line: 36, column: 5, text: 'unusable := { d for d, barred in { "left": left, "right": right } where barred }', field: 'unusable' },
+  /* 2 */ { kind: 'assign', file, line: 39, column: 5, text: 'view := members', field: 'view' },
+  /* 3 */ { kind: 'assign', file, line: 40, column: 5, text: 'unreported := members', field: 'unreported' },
+  /* 4 */ { kind: 'when', file, line: 45, column: 10, text: 'size(view) > 1', reason: 'a request needs quorum' },
+  /* 5 */ { kind: 'assign', file, line: 52, column: 9, text: 'unreported := unreported - { from }', field: 'unreported' },
+  /* 6 */ { kind: 'if', file, line: 53, column: 12, text: 'unreported == {}' },
+  /* 7 */ { kind: 'assign', file, line: 56, column: 9, text: 'demanded := true', field: 'demanded' },
+]
+
+const rulesOfFencerHost: Rules<FencerHostConfig, FencerHostState> = {
+  state: [
+    { name: 'view', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unreported', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unusable', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'demanded', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfFencerHost,
+  react: reactOfFencerHost,
+  draft: (before, write) => produce<FencerHostState, Open<FencerHostState>>(before, write),
+}
+
+/** Stands in for the controller and the agents. (spec/cluster/models/fence-consent.mu:19) */
+export const FencerHost: Machine<FencerHostConfig, FencerHostState, {
+  hears: Bar | Regular | Demand | Announce | GotWord | Survey | Shoot,
+  emits: ProtocolAgreed | Announce | CastWord | Serving | FencingOrdered | Announced | Surveyed | Acted | Shot,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'FencerHost',
+  module: 'cluster/models/fence-consent',
+  hash: '37b77936892ff0edc2f0a3dce908006989543409abfdc15fac5a41f69aa9a659',
+  config: settingsOfFencerHost.fields,
+  phases: [],
+  state: rulesOfFencerHost.state,
+  timers: [
+    {
+      kind: 'record',
+      name: 'acts',
+      tag: true,
+      fields: [{ name: 'device', shape: { kind: 'text' } }, { name: 'action', shape: { kind: 'text' } }],
+    },
+  ],
+  receives: [],
+  hears: [BarShape, RegularShape, DemandShape, AnnounceShape, GotWordShape, SurveyShape, ShootShape],
+  sends: [],
+  emits: [
+    ProtocolAgreedShape,
+    AnnounceShape,
+    CastWordShape,
+    ServingShape,
+    FencingOrderedShape,
+    AnnouncedShape,
+    SurveyedShape,
+    ActedShape,
+    ShotShape,
+  ],
+  sites: sitesOfFencerHost,
+  rules: rulesOfFencerHost,
+  configure: (self, given) => configure(settingsOfFencerHost, self, given),
+  initial: (context, kept) => firstState(rulesOfFencerHost, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFencerHost, context, state, input, watch),
+  quick: quickStep(rulesOfFencerHost, copyOfFencerHost),
+}
+
+export interface WiringConfig {}
+
+export interface WiringState {
+  readonly off: SortedSet<string>
+  /** The fencers whose attempt has not yet seen both devices off. */
+  readonly missing: SortedSet<NodeId>
+  /** The fencers with a call of `on` in flight, and whether one has outlasted its timeout. */
+  readonly calling: SortedSet<NodeId>
+  readonly overdue: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type WiringGiven = Given<WiringConfig>
+type WiringReading = Reading<WiringConfig, WiringState>
+type WiringWork = Work<WiringConfig, WiringState>
+
+/** The state before `start`. */
+function freshOfWiring(): WiringState {
+  return {
+    off: emptySet<string>(),
+    missing: emptySet<NodeId>(),
+    calling: emptySet<NodeId>(),
+    overdue: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfWiring(state: WiringState): Open<WiringState> {
+  return {
+    off: state.off,
+    missing: state.missing,
+    calling: state.calling,
+    overdue: state.overdue,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfWiring(name: string): Reaction<WiringWork> {
+  return match<string, Reaction<WiringWork>>(name)
+    .with('start', () => () => {})
+    .with('Shoot', () => (x, { body, at }) => onShootOfWiring(x, body as Shoot, at))
+    .with('Acted', () => (x, { body, at }) => onActed(x, body as Acted, at))
+    .with('SwitchOnTimedOut', () => (x, { body, at }) => onSwitchOnTimedOut(x, body as SwitchOnTimedOut, at))
+    .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fence-consent.mu:94 */
+function onShootOfWiring(x: WiringWork, { device, action }: Shoot, node: NodeId): void {
+  const { state } = x
+  if (x.asked(0, action === 'on')) {
+    state.calling = x.wrote(1, union(state.calling, setOf<NodeId>([node])))
+  } else if (x.asked(2, device === 'left')) {
+    state.missing = x.wrote(3, union(state.missing, setOf<NodeId>([node])))
+  }
+}
+
+/** spec/cluster/models/fence-consent.mu:101 */
+function onActed(x: WiringWork, { device, action }: Acted, node: NodeId): void {
+  const { state } = x
+  state.calling = x.wrote(4, without(state.calling, setOf<NodeId>([node])))
+  state.off = x.wrote(
+    5,
+    action === 'off' ? union(state.off, setOf<string>([device])) : without(state.off, setOf<string>([device])),
+  )
+  if (x.asked(6, size(state.off) === 2)) {
+    state.missing = x.wrote(7, emptySet<NodeId>())
+  }
+}
+
+/** spec/cluster/models/fence-consent.mu:106 */
+function onSwitchOnTimedOut(x: WiringWork, { call }: SwitchOnTimedOut, node: NodeId): void {
+  const { state } = x
+  state.overdue = x.wrote(8, state.overdue || has(state.calling, call.fencer))
+}
+
+/** spec/cluster/models/fence-consent.mu:107 */
+function onFencingOver(x: WiringWork, { action, done: done2 }: FencingOver, node: NodeId): void {
+  const { state } = x
+  x.assert(9, 'reallyOff', !done2 || action === 'on' || !has(state.missing, node))
+  state.missing = x.wrote(10, without(state.missing, setOf<NodeId>([node])))
+}
+
+const settingsOfWiring: Settings<WiringConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfWiring: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 95, column: 8, text: 'action == "on"' },
+  /* 1 */ { kind: 'assign', file, line: 96, column: 7, text: 'calling := calling + { node }', field: 'calling' },
+  /* 2 */ { kind: 'if', file, line: 97, column: 15, text: 'device == "left"' },
+  /* 3 */ { kind: 'assign', file, line: 98, column: 7, text: 'missing := missing + { node }', field: 'missing' },
+  /* 4 */ { kind: 'assign', file, line: 102, column: 5, text: 'calling := calling - { node }', field: 'calling' },
+  /* 5 */ { kind: 'assign', file, line: 103, column: 5, text: 'off := if action == "off" then off + { device } else off - { device }', field: 'off' },
+  /* 6 */ { kind: 'if', file, line: 104, column: 8, text: 'size(off) == 2' },
+  /* 7 */ { kind: 'assign', file, line: 104, column: 25, text: 'missing := {}', field: 'missing' },
+  /* 8 */ { kind: 'assign', file, line: 106, column: 39, text: 'overdue := overdue or call.fencer in calling', field: 'overdue' },
+  /* 9 */ { kind: 'assert', file, line: 108, column: 23, text: 'not done or action == "on" or node not in missing' },
+  /* 10 */ { kind: 'assign', file, line: 109, column: 5, text: 'missing := missing - { node }', field: 'missing' },
+]
+
+const rulesOfWiring: Rules<WiringConfig, WiringState> = {
+  state: [
+    { name: 'off', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
+    { name: 'missing', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'calling', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'overdue', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfWiring,
+  react: reactOfWiring,
+  draft: (before, write) => produce<WiringState, Open<WiringState>>(before, write),
+}
+
+/**
+ * The true state of the two devices. The models' rings have no network over which the target could report it to `FencedIsOff`.
+ * (spec/cluster/models/fence-consent.mu:85)
+ */
+export const Wiring: Machine<WiringConfig, WiringState> = {
+  kind: 'monitor',
+  name: 'Wiring',
+  module: 'cluster/models/fence-consent',
+  hash: '75000cffc6968740008a54acc0c3ff76bb0ebb3e3043ecd6dfaebae2f3a93217',
+  config: settingsOfWiring.fields,
+  phases: [],
+  state: rulesOfWiring.state,
+  timers: [],
+  receives: [],
+  hears: [ShootShape, ActedShape, SwitchOnTimedOutShape, FencingOverShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfWiring,
+  rules: rulesOfWiring,
+  configure: (self, given) => configure(settingsOfWiring, self, given),
+  initial: (context, kept) => firstState(rulesOfWiring, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfWiring, context, state, input, watch),
+  quick: quickStep(rulesOfWiring, copyOfWiring),
+}
+
+export interface ConfinementConfig {}
+
+export interface ConfinementState {
+  readonly confined: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type ConfinementGiven = Given<ConfinementConfig>
+type ConfinementReading = Reading<ConfinementConfig, ConfinementState>
+type ConfinementWork = Work<ConfinementConfig, ConfinementState>
+
+/** The state before `start`. */
+function freshOfConfinement(): ConfinementState {
+  return {
+    confined: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfConfinement(state: ConfinementState): Open<ConfinementState> {
+  return {
+    confined: state.confined,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfConfinement(name: string): Reaction<ConfinementWork> {
+  return match<string, Reaction<ConfinementWork>>(name)
+    .with('start', () => () => {})
+    .with('Announced', () => (x, { body, at }) => onAnnounced(x, body as Announced, at))
+    .with('FencingOrdered', () => (x, { body, at }) => onFencingOrdered(x, body as FencingOrdered, at))
+    .with('Acted', () => (x, { body, at }) => onActedOfConfinement(x, body as Acted, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fence-consent.mu:134 */
+function onAnnounced(x: ConfinementWork, { word: msg }: Announced, node: NodeId): void {
+  const { state } = x
+  matched: {
+    if (msg.kind === 'Fenced') {
+      const { done: done2 } = msg
+      if (x.asked(0, done2 && node === 3)) {
+        state.confined = x.wrote(1, true)
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+}
+
+/** spec/cluster/models/fence-consent.mu:137 */
+function onFencingOrdered(x: ConfinementWork, { request }: FencingOrdered, node: NodeId): void {
+  const { state } = x
+  if (x.asked(2, request.action === 'on')) {
+    state.confined = x.wrote(3, false)
+  }
+}
+
+/** spec/cluster/models/fence-consent.mu:140 */
+function onActedOfConfinement(x: ConfinementWork, { action }: Acted, node: NodeId): void {
+  const { state } = x
+  x.assert(4, 'staysIsolated', action !== 'on' || !state.confined)
+}
+
+const settingsOfConfinement: Settings<ConfinementConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfConfinement: readonly Site[] = [
+  /* 0 */ { kind: 'where', file, line: 135, column: 38, text: 'done and node == 3' },
+  /* 1 */ { kind: 'assign', file, line: 135, column: 59, text: 'confined := true', field: 'confined' },
+  /* 2 */ { kind: 'if', file, line: 138, column: 8, text: 'request.action == "on"' },
+  /* 3 */ { kind: 'assign', file, line: 138, column: 33, text: 'confined := false', field: 'confined' },
+  /* 4 */ { kind: 'assert', file, line: 140, column: 52, text: 'action != "on" or not confined' },
+]
+
+const rulesOfConfinement: Rules<ConfinementConfig, ConfinementState> = {
+  state: [
+    { name: 'confined', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfConfinement,
+  react: reactOfConfinement,
+  draft: (before, write) => produce<ConfinementState, Open<ConfinementState>>(before, write),
+}
+
+/**
+ * A fenced node is reconnected only by an unfencing that is requested afterwards.
+ * (spec/cluster/models/fence-consent.mu:130)
+ */
+export const Confinement: Machine<ConfinementConfig, ConfinementState> = {
+  kind: 'monitor',
+  name: 'Confinement',
+  module: 'cluster/models/fence-consent',
+  hash: 'e5d03b614de4be5a51e1814dea1a30bdc51bc09f60e8a4cc7e8434af0946fdec',
+  config: settingsOfConfinement.fields,
+  phases: [],
+  state: rulesOfConfinement.state,
+  timers: [],
+  receives: [],
+  hears: [AnnouncedShape, FencingOrderedShape, ActedShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfConfinement,
+  rules: rulesOfConfinement,
+  configure: (self, given) => configure(settingsOfConfinement, self, given),
+  initial: (context, kept) => firstState(rulesOfConfinement, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfConfinement, context, state, input, watch),
+  quick: quickStep(rulesOfConfinement, copyOfConfinement),
+}
+
+export interface OneRequestConfig {}
+
+export interface OneRequestState {
+  readonly callers: SortedMap<string, NodeId>
+  readonly result: boolean | null
+  readonly armed: SortedSet<Named>
+}
+
+type OneRequestGiven = Given<OneRequestConfig>
+type OneRequestReading = Reading<OneRequestConfig, OneRequestState>
+type OneRequestWork = Work<OneRequestConfig, OneRequestState>
+
+/** The state before `start`. */
+function freshOfOneRequest(): OneRequestState {
+  return {
+    callers: emptyMap<string, NodeId>(),
+    result: null,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfOneRequest(state: OneRequestState): Open<OneRequestState> {
+  return {
+    callers: state.callers,
+    result: state.result,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfOneRequest(name: string): Reaction<OneRequestWork> {
+  return match<string, Reaction<OneRequestWork>>(name)
+    .with('start', () => () => {})
+    .with('Acted', () => (x, { body, at }) => onActedOfOneRequest(x, body as Acted, at))
+    .with('FencingOver', () => (x, { body, at }) => onFencingOverOfOneRequest(x, body as FencingOver, at))
+    .with('FencingFailed', () => (x, { at }) => onFencingFailed(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/fence-consent.mu:159 */
+function onActedOfOneRequest(x: OneRequestWork, { device }: Acted, node: NodeId): void {
+  const { state } = x
+  state.callers = x.wrote(0, put(state.callers, device, node))
+}
+
+/** spec/cluster/models/fence-consent.mu:160 */
+function onFencingOverOfOneRequest(x: OneRequestWork, { done: done2 }: FencingOver, node: NodeId): void {
+  const { state } = x
+  if (x.asked(1, done2)) {
+    state.result = x.wrote(2, true)
+  }
+}
+
+/** spec/cluster/models/fence-consent.mu:163 */
+function onFencingFailed(x: OneRequestWork, node: NodeId): void {
+  const { state } = x
+  state.result = x.wrote(3, false)
+}
+
+const settingsOfOneRequest: Settings<OneRequestConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfOneRequest: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 159, column: 30, text: 'callers[device] := node', field: 'callers' },
+  /* 1 */ { kind: 'if', file, line: 161, column: 8, text: 'done' },
+  /* 2 */ { kind: 'assign', file, line: 161, column: 15, text: 'result := Some(true)', field: 'result' },
+  /* 3 */ { kind: 'assign', file, line: 163, column: 30, text: 'result := Some(false)', field: 'result' },
+]
+
+const rulesOfOneRequest: Rules<OneRequestConfig, OneRequestState> = {
+  state: [
+    { name: 'callers', shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'node' } }, durable: false },
+    { name: 'result', shape: { kind: 'option', of: { kind: 'bool' } }, durable: false },
+  ],
+  fresh: freshOfOneRequest,
+  react: reactOfOneRequest,
+  draft: (before, write) => produce<OneRequestState, Open<OneRequestState>>(before, write),
+}
+
+/** The calls and the result of one request. (spec/cluster/models/fence-consent.mu:154) */
+export const OneRequest: Machine<OneRequestConfig, OneRequestState> = {
+  kind: 'monitor',
+  name: 'OneRequest',
+  module: 'cluster/models/fence-consent',
+  hash: '9054fbd4fe1787c23fecc534dd186885032efa584f1f52e8c4245d0ecfa03d03',
+  config: settingsOfOneRequest.fields,
+  phases: [],
+  state: rulesOfOneRequest.state,
+  timers: [],
+  receives: [],
+  hears: [ActedShape, FencingOverShape, FencingFailedShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfOneRequest,
+  rules: rulesOfOneRequest,
+  configure: (self, given) => configure(settingsOfOneRequest, self, given),
+  initial: (context, kept) => firstState(rulesOfOneRequest, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfOneRequest, context, state, input, watch),
+  quick: quickStep(rulesOfOneRequest, copyOfOneRequest),
+}

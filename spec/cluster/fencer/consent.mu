@@ -1,0 +1,137 @@
+/// Keeps calls of `on` apart from attempts to fence the same target.
+///
+/// An attempt outlasts its ring, and a call in flight cannot be recalled. A late `on` could thus fall between another node's `off` calls
+/// of two power supplies, or reopen a port that it has closed. A fencer therefore proposes each `on`, and waits for all members to consent.
+/// A member consents once it is not switching the target off, and then begins no such attempt until the fencer has finished. If the fencer
+/// is lost, the members wait until its call must have timed out. They pass that knowledge on to each new ring.
+///
+/// `FencersOverlapThrice` and `UnfencingOverlaps` (cluster/models/fence-consent) check this for any order of the calls.
+
+use cluster/fence-devices: consentLasts
+use cluster/fence-scheduler: ConsentAsked, Proposal, SwitchOnTimedOut
+use cluster/fencer: NotSwitchingOff, QuerySwitchingOff, SwitchingOn, SwitchOn, SwitchOnDecided, SwitchOnFinished,
+  SwitchOnWanted
+use cluster/messages: Announce, ControllerMessage, ProtocolAgreed, Serving
+
+part of FenceScheduler {
+  state {
+    /// Whether this ring has quorum, once all members have reported.
+    ringQuorate: bool? = None
+    /// This node's open proposals, by target.
+    proposals: map<Node, Proposal> = {}
+    /// For each target for which this daemon has ever proposed a call, whether that attempt continues.
+    proposed: map<Node, bool> = {}
+    /// The calls that were proposed on this ring, until their fencer has finished. All members have the same.
+    currentCalls: set<SwitchOn> = {}
+    /// The calls from earlier rings that may still be in flight.
+    inheritedCalls: set<SwitchOn> = {}
+  }
+  timer callTimeout(call: SwitchOn) = 0s
+
+  routine suspendConsent(members: set<Node>) {
+    ringQuorate := None
+    inherit(currentCalls)
+    currentCalls := {}
+    for node in keys(proposals) {
+      proposals[node].awaited := {}
+      if not joined - { node } subset members { proposals[node].deserted := true }
+    }
+  }
+  /// The margin allows for the drift of the clocks.
+  routine inherit(calls: set<SwitchOn>) {
+    inheritedCalls := inheritedCalls + calls
+    for call in calls { arm callTimeout(call) for (consentLasts + call.timeout * 1ms) * 11 div 10 }
+  }
+  on callTimeout(call) {
+    inheritedCalls := inheritedCalls - { call }
+    emit SwitchOnTimedOut(call)
+    publishCalls()
+  }
+  routine publishCalls() {
+    emit SwitchingOn(nodes: { c.node for c in currentCalls + inheritedCalls })
+  }
+
+  /// This precedes the node's status report, and thus any fencing on the new ring.
+  on ProtocolAgreed(protocol) {
+    fencingProtocol := protocol
+    when formed is Some(ring) and coordinates() and inheritedCalls != {} else "there is nothing to pass on"
+    emit Announce(msg: SwitchOnsInFlight(ring, calls: inheritedCalls))
+  }
+  on Serving(quorate) {
+    ringQuorate := Some(quorate)
+    for node, proposal in proposals {
+      if proposal.awaited == {} { propose(node) }
+    }
+  }
+
+  on SwitchOnWanted(proposal, deserted) {
+    proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})
+    propose(proposal.node)
+  }
+  /// A minority cannot speak for the nodes that may fence. It is enough, though, that only the target has left: its reboot may have cost
+  /// the quorum.
+  routine propose(node: Node) {
+    emit ConsentAsked(node)
+    if not coordinates() {
+      decide(node, true)
+    } else if ringQuorate == Some(false) and proposals[node].deserted {
+      decide(node, false)
+    } else if formed is Some(ring) and ringQuorate != None {
+      proposals[node].awaited := joined
+      proposed[node] := true
+      emit Announce(msg: SwitchOnProposed(ring, call: proposals[node].call))
+    }
+  }
+  routine decide(node: Node, allowed: bool) {
+    proposals := proposals - { node }
+    emit SwitchOnDecided(node, allowed: allowed)
+  }
+  on NotSwitchingOff(proposal) {
+    if formed is Some(ring) { emit Announce(msg: SwitchOnConsent(ring, call: proposal)) }
+  }
+  on SwitchOnFinished(node) {
+    when node in proposed else "no member knows of a call"
+    proposed[node] := false
+    if coordinates() { emit Announce(msg: SwitchOnEnded(node)) }
+  }
+
+  routine receiveConsent(msg: ControllerMessage, from: Node) {
+    match msg {
+      SwitchOnProposed(ring, call) where Some(ring) == formed => {
+        currentCalls := currentCalls + { call }
+        if isUndone(call.node) { rotations[call.node].succeeded := {} }
+        publishCalls()
+        emit QuerySwitchingOff(proposal: call)
+      }
+      SwitchOnConsent(ring, call) where Some(ring) == formed and call.fencer == self and call.node in proposals => count(
+        call.node,
+        from
+      )
+      SwitchOnsInFlight(ring, calls) where Some(ring) == formed => {
+        inherit(calls - inheritedCalls)
+        publishCalls()
+        for node in {
+          c.node
+          for c in calls
+          where c.fencer == self and get(proposed, c.node) == Some(false)
+        } { emit Announce(msg: SwitchOnEnded(node)) }
+      }
+      SwitchOnEnded(node) => {
+        let ended = { c for c in currentCalls + inheritedCalls where c.fencer == from and c.node == node }
+        for call in ended { cancel callTimeout(call) }
+        currentCalls := currentCalls - ended
+        inheritedCalls := inheritedCalls - ended
+        publishCalls()
+      }
+      _ => ignore "the message is for another machine, or from an earlier ring"
+    }
+  }
+  routine count(node: Node, from: Node) {
+    proposals[node].awaited := proposals[node].awaited - { from }
+    if proposals[node].awaited == {} { decide(node, true) }
+  }
+
+  /// Whether a call of `on` may undo the calls with which members have begun to fence the node.
+  fn isUndone(node: Node): bool =
+    node in rotations and rotations[node].request.action != "on" and exists c in currentCalls: c.node == node
+}

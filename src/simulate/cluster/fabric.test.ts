@@ -1,0 +1,131 @@
+import { expect, test } from 'vitest'
+import { runSchedule } from './run.ts'
+import { drawTrial } from './simulate.ts'
+import { shippedSpec } from './spec.ts'
+import { request } from './system.ts'
+
+const spec = await shippedSpec()
+const names = ['a1', 'a2', 'a3']
+const provides = { provides: 'unfencing' }
+const freeze = { at: 20_000, kind: 'sigstop', unit: 'node', on: ['a3'], ms: 25_000 }
+
+let seed = 1
+while (!/^a1 a2 a3 with \w+, fenced by host-list$/.test(drawTrial({ spec }, seed).setup.summary)) seed++
+const [{ conf }] = drawTrial({ spec }, seed).setup.sites
+
+const pairs = (set, id, values) =>
+  `<${set} id="${id}">${Object.entries(values)
+    .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
+    .join('')}</${set}>`
+const device = (id, kind, parameters = {}, meta = {}) =>
+  `<primitive id="${id}" class="stonith" type="fence_simulated_${kind}">${pairs('instance_attributes', `${id}-i`, { ip: id, ...parameters })}${pairs('meta_attributes', `${id}-m`, meta)}</primitive>`
+const both = (...given) => device('left', ...given) + device('right', ...given)
+
+/** Three nodes with a level of the storage switches `left` and `right`. The resource web prefers a3. */
+async function play(devices, faults, { constraints = '', wiring = {}, requests = [] } = {}) {
+  const cib = `<cib validate-with="pacemaker-3.7"><configuration><crm_config/><nodes/>
+    <resources>${devices}<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/><primitive id="other" class="ocf" provider="heartbeat" type="Dummy"/></resources>
+    <constraints><rsc_location id="home" rsc="web" node="a3" score="100"/><rsc_location id="away" rsc="other" node="a1" score="100"/><rsc_order id="order" first="web" then="other"/>${constraints}</constraints>
+    <fencing-topology><fencing-level id="level" target-pattern="a." index="1" devices="left,right"/></fencing-topology>
+    </configuration></cib>`
+  const plugs = new Map(names.map(name => [name, name]))
+  const switches = new Map(['left', 'right'].map(path => [path, { plugs, supplies: [], lists: true, path, ...wiring }]))
+  const [lines, answers] = [[], []]
+  function observe(world) {
+    for (const [i, { at, on = 0, ...body }] of requests.entries())
+      world.clock.at(at, async () => {
+        answers[i] = await request(world, world.machines[on], 'node', { do: 'fence', node: 'a3', ...body }).catch(
+          error => ({ error: error.message }),
+        )
+      })
+  }
+  const trial = drawTrial({ spec, setup: { sites: [{ conf, cib, switches }], summary: '' } }, seed)
+  const { violation } = await runSchedule({ ...trial, observe }, faults, line => lines.push(line))
+  const calls = lines.flatMap(line => {
+    const [, time, call] = /([\d.]+)s .*\b((?:on|off) of a3 by \w+)/.exec(line) ?? []
+    return time > 20 ? [{ at: time * 1000, call: call.replace(' of a3 by', '') }] : []
+  })
+  return { violation, log: lines.join('\n'), answers, calls }
+}
+
+test.each([
+  ['automatic', {}],
+  ['target', {}],
+  ['off', {}],
+  ['remapped', { pcmk_reboot_action: 'off' }],
+  ['remapped', { action: 'off' }],
+])('a frozen node stays isolated by switches of the kind %s with %o', async (kind, parameters) => {
+  const { violation, calls } = await play(both(kind, parameters), [freeze])
+  expect(violation).toBeUndefined()
+  expect(new Set(calls.map(one => one.call))).toEqual(new Set(['off left', 'off right']))
+})
+
+test('the simulation notices storage switches that pass for power switches', async () => {
+  expect((await play(both('port'), [freeze])).violation?.property).toBe('reallyOff')
+})
+
+test('the simulation notices an operator who unfences a frozen node', async () => {
+  const { violation } = await play(both('automatic'), [freeze], { requests: [{ at: 42_000, action: 'on' }] })
+  expect(violation?.property).toBe('staysIsolated')
+})
+
+test.each(['sigstop', 'kill'])('a node that returns from %s stops its resource before it is unfenced', async kind => {
+  const { violation, log } = await play(both('automatic', {}, provides), [{ ...freeze, kind }])
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a3: \[is isolated.*a3: \[web is no longer active.*a3: \[is reconnected.*a3: \[web is active/s)
+})
+
+test('a daemon that restarts before it is fenced keeps its resource running', async () => {
+  const { violation, log } = await play(both('automatic', { pcmk_delay_base: 9 }, provides), [
+    { ...freeze, kind: 'kill', ms: 500 },
+  ])
+  expect(violation).toBeUndefined()
+  expect(log).not.toContain('a3: [web is no longer active')
+})
+
+test('another member unfences through a device that is banned from the target, and a disabled device is left out', async () => {
+  const devices =
+    both('automatic', {}, provides) + device('retired', 'automatic', {}, { ...provides, 'target-role': 'Stopped' })
+  const constraints = '<rsc_location id="ban" rsc="left" node="a3" score="-INFINITY"/>'
+  const { violation, log } = await play(devices, [], { constraints })
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a[12]: .*on of a3 by left[\s\S]*a3: \[web is active/)
+  expect(log).not.toMatch(/by retired|a3: .*by left/)
+})
+
+test('devices whose list fails are asked for the status', async () => {
+  const { violation, log } = await play(both('automatic'), [freeze], { wiring: { listFails: true } })
+  expect(violation).toBeUndefined()
+  expect(log).toContain('a3 is fenced')
+})
+
+const outage = { at: 1, kind: 'power-off', on: ['a3'], ms: 90_000 }
+const requested = async (requests, parameters = {}) => {
+  const { calls, answers } = await play(both('automatic', parameters), [outage], { requests })
+  return { answers, calls: calls.filter(one => one.at >= 50_000) }
+}
+
+test('concurrent requests on all members share one fencing, which overrules an unfencing', async () => {
+  const requests = [0, 0, 0, 1, 1].map((on, i) => ({ at: 50_000 + 20 * i, on, action: i === 0 ? 'off' : 'reboot' }))
+  const { calls, answers } = await requested([...requests, { at: 50_100, action: 'on' }], { pcmk_delay_base: 1 })
+  expect(answers).toEqual([
+    ...requests.map(() => ({ done: true })),
+    { error: expect.stringContaining('is being fenced') },
+  ])
+  expect(calls.map(one => one.call)).toEqual(['off left', 'off right'])
+})
+
+test('an operator unfences a node that is off', async () => {
+  const { calls, answers } = await requested([{ at: 50_000, action: 'on' }])
+  expect(answers).toEqual([{ done: true }])
+  expect(calls.map(one => one.call)).toEqual(['on left', 'on right'])
+})
+
+test.each([
+  [0, 55],
+  [10, 65],
+  [-1, 50],
+])('with a delay of %i, a device that waits for 5 s has acted after %i s', async (delay, seconds) => {
+  const { calls } = await requested([{ at: 50_000, action: 'off', delay }], { pcmk_delay_base: 5 })
+  expect(5 * Math.round(calls[1].at / 5000)).toBe(seconds)
+})

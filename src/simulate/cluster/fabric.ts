@@ -1,0 +1,41 @@
+import { membersAt } from './daemon-state.ts'
+import { bothSupplies, type Supply } from './setup.ts'
+import { type Machine, report, setPower, type World } from './world.ts'
+
+/** The time after which the operator attends to a machine that is still isolated. */
+const repairDelay = 45_000
+
+export function isIsolated({ closedPaths }: Machine): boolean {
+  return closedPaths.size === bothSupplies.length
+}
+
+export function closePath(world: World, target: Machine, path: Supply): void {
+  if (target.closedPaths.has(path)) return
+  target.closedPaths.add(path)
+  if (!isIsolated(target)) return
+  world.log(target.name, '[is isolated]')
+  report(world, target, { kind: 'Isolated', machine: target.nodeid })
+  for (const one of world.observers) one.isolation?.(target)
+  if (!target.site?.unfences) world.clock.at(world.clock.now() + repairDelay, () => repair(world, target))
+}
+
+export function openPath(world: World, target: Machine, path: Supply, hasRejoined: boolean): void {
+  const wasIsolated = isIsolated(target)
+  target.closedPaths.delete(path)
+  if (!wasIsolated) return
+  world.log(target.name, '[is reconnected]')
+  report(world, target, { kind: 'Reconnected', machine: target.nodeid, clean: hasRejoined })
+  for (const one of world.observers) one.isolation?.(target)
+}
+
+/** Whether the caller's daemon is in a ring with the target. */
+export function sharesRing(caller: Machine, target: Machine): boolean {
+  return membersAt(caller)?.has(target.nodeid) === true
+}
+
+/** Without unfencing, the operator resets the machine, and then opens its ports. */
+function repair(world: World, target: Machine): void {
+  if (!isIsolated(target)) return
+  setPower(world, target, false)
+  for (const path of bothSupplies) openPath(world, target, path, false)
+}
