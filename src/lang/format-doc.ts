@@ -17,6 +17,12 @@ export type Doc =
   /** A comment ends its line. Unless it is `alone`, it is appended to the previous output. */
   | { readonly kind: 'comment'; readonly text: string; readonly alone: boolean }
 
+/**
+ * The first releases had the layout `earlier`. It breaks a header before its body, begins a body in brackets on the header's line, and
+ * gives each name of a long list its own line.
+ */
+export type Layout = 'current' | 'earlier'
+
 export const width = 120
 export const line: Doc = { kind: 'line', flat: ' ' }
 export const stop: Doc = { kind: 'stop' }
@@ -47,7 +53,8 @@ export function listOf(docs: readonly Doc[]): Doc {
 }
 
 /** `a, b, c`, with as many on each line as fit. */
-export function filled(docs: readonly Doc[]): Doc {
+export function filled(docs: readonly Doc[], layout: Layout): Doc {
+  if (layout === 'earlier') return listOf(docs)
   const items = docs.map((doc, i): Doc => [doc, i + 1 < docs.length ? ',' : ''])
   return indent(items.map((item, i) => [i === 0 ? item : group([line, item]), stop]))
 }
@@ -78,7 +85,7 @@ type Mode = 'flat' | 'broken'
 type Task = readonly [indent: number, mode: Mode, doc: Doc]
 
 /** The text of a document; `'one line'` breaks nowhere (and so is for documents without comments). */
-export function render(doc: Doc, how: 'lines' | 'one line'): string {
+export function render(doc: Doc, how: 'lines' | 'one line', layout: Layout = 'current'): string {
   const oneLine = how === 'one line'
   const output = new Output()
   const tasks: Task[] = [[0, oneLine ? 'flat' : 'broken', doc]]
@@ -91,7 +98,7 @@ export function render(doc: Doc, how: 'lines' | 'one line'): string {
     else if (now.kind === 'stop') continue
     else if (now.kind === 'comment') output.comment(now, at)
     else if (now.kind === 'group') {
-      const flat = oneLine || (!now.breaks && fits([at, 'flat', now.of], tasks, now.most - output.column(at)))
+      const flat = oneLine || (!now.breaks && fits([at, 'flat', now.of], tasks, now.most - output.column(at), layout))
       tasks.push([at, flat ? 'flat' : 'broken', now.of])
     } else if (now.kind === 'line') {
       if (mode === 'flat') output.write(now.flat)
@@ -103,7 +110,7 @@ export function render(doc: Doc, how: 'lines' | 'one line'): string {
 }
 
 /** Whether a task, and the text after it up to the next possible line break, fits in the remaining columns. */
-function fits(first: Task, rest: readonly Task[], columns: number): boolean {
+function fits(first: Task, rest: readonly Task[], columns: number, layout: Layout): boolean {
   let left = columns
   let next = rest.length
   const tasks: Task[] = [first]
@@ -118,7 +125,7 @@ function fits(first: Task, rest: readonly Task[], columns: number): boolean {
     else if (doc.kind === 'group') tasks.push([at, doc.breaks ? mode : 'flat', doc.of])
     else if (doc.kind === 'newline' || doc.kind === 'comment') return true
     else if (doc.kind === 'stop') {
-      if (mode === 'broken') return true
+      if (mode === 'broken' && layout === 'current') return true
     } else if (mode === 'broken') return true
     else left -= doc.flat.length
   }

@@ -28,7 +28,15 @@ import type {
 export function useDoc(trivia: Trivia, use: Use): Doc {
   const module = identDoc(trivia, use.module)
   if (use.names.length === 0) return ['use ', module]
-  return [use.exported ? 'export use ' : 'use ', module, ': ', filled(use.names.map(name => identDoc(trivia, name)))]
+  return [
+    use.exported ? 'export use ' : 'use ',
+    module,
+    ': ',
+    filled(
+      use.names.map(name => identDoc(trivia, name)),
+      trivia.layout,
+    ),
+  ]
 }
 
 /** Formats a top-level declaration. The caller prints its doc comment. */
@@ -70,7 +78,15 @@ export function itemDoc(trivia: Trivia, item: Item): Doc {
     }
     case 'stack': {
       const name = identDoc(trivia, item.name)
-      return ['stack ', name, ' = ', filled(item.machines.map(machine => identDoc(trivia, machine)))]
+      return [
+        'stack ',
+        name,
+        ' = ',
+        filled(
+          item.machines.map(machine => identDoc(trivia, machine)),
+          trivia.layout,
+        ),
+      ]
     }
     case 'model': {
       const name = identDoc(trivia, item.name)
