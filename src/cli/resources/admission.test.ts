@@ -104,3 +104,15 @@ test('crm_node -q exits with 106 without quorum', async () => {
   node.setQuorum(false)
   expect(await tool('crm_node', '-q')).toMatchObject({ code: 106, stdout: '0\n' })
 })
+
+test('a file gets its missing ids, with a warning, unless they have a meaning', async () => {
+  const { typed, exported, saved } = await start(cibOf())
+  const pairs = '<!-- <nvpair 😀 --><nvpair\r\nname="a b" value="1"/><nvpair id="o-a_b" name="c" value="2"/>'
+  const file = saved(cibOf('<rsc_location rsc="web" node="alpha" score="1"/>'.repeat(2), pairs))
+  const { cluster, findings } = await loadCib(file, [])
+  expect(cluster?.source).toContain('<!-- <nvpair 😀 --><nvpair id="o-a_b-2"')
+  expect(findings).toContain('warning CB014: <nvpair> has no id, and is given o-a_b-2')
+  expect(await typed(`cib --force --replace ${file}`)).toMatchObject({ status: 0 })
+  expect(await exported()).toMatch(/id="constraints-rsc_location".*id="constraints-rsc_location-2"/s)
+  expect((await loadCib(saved(cibOf().replace('id="web"', '')), [])).cluster).toBeUndefined()
+})

@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../core/diagnostic.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
 import { isXml } from '../../formats/cib/recognise.ts'
 import { masked } from '../../formats/cib/secrets.ts'
-import { type Element, limits } from '../../formats/cib/xml.ts'
+import { type Element, limits, readVerbatim } from '../../formats/cib/xml.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { type Fidelity, xmlTextIn } from '../../formats/input/xml-text.ts'
@@ -38,7 +38,7 @@ export async function openCib(file: string): Promise<OpenedCib> {
   return { root: undefined, ...(await loaded(file, 'lossy', read)) }
 }
 
-/** Reads and validates a CIB for nodes to run. Nodes accept only XML, since the text readers make assumptions. */
+/** Reads and validates a CIB for nodes to run, and supplies missing ids. Nodes accept only XML, since the text readers make assumptions. */
 export async function loadCib(
   file: string,
   members: readonly Member[],
@@ -47,10 +47,15 @@ export async function loadCib(
 ): Promise<LoadedCib> {
   const toolsOf = (await import('../../runtime/resources/agents/tools.ts')).installedTools()
   const { admit } = await import('../../runtime/resources/admission.ts')
-  return {
-    cluster: undefined,
-    ...(await loaded(file, fidelity, async text => admit(text, file, members, { toolsOf, ...validation }))),
-  }
+  const { withMissingIds } = await import('../../formats/cib/missing-ids.ts')
+  let warned = ''
+  const found = await loaded(file, fidelity, async given => {
+    const { root } = readVerbatim(given, file)
+    const { text, warnings } = root ? withMissingIds(root, given, file) : { text: given, warnings: [] }
+    warned = rendered(warnings, file, given)
+    return { ...admit(text, file, members, { toolsOf, ...validation, ...(text === given && { tree: root }) }), text }
+  })
+  return { cluster: undefined, ...found, findings: warned + found.findings }
 }
 
 async function loaded<T extends Pick<Loaded, 'diagnostics'>>(
@@ -65,9 +70,12 @@ async function loaded<T extends Pick<Loaded, 'diagnostics'>>(
     const findings = `muster: the CIB ${file} cannot be read: ${(error as Error).message}\n`
     return { text: '', diagnostics: [], findings }
   }
-  const found = await read(text)
-  const findings = found.diagnostics.length === 0 ? '' : print(found.diagnostics, new Map([[file, masked(text)]]))
-  return { ...found, text, findings }
+  const found = { text, ...(await read(text)) }
+  return { ...found, findings: rendered(found.diagnostics, file, found.text) }
+}
+
+function rendered(diagnostics: readonly Diagnostic[], file: string, text: string): string {
+  return diagnostics.length === 0 ? '' : print(diagnostics, new Map([[file, masked(text)]]))
 }
 
 /** Lists the nodes under the names that a CIB uses for them. */

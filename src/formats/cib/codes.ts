@@ -83,7 +83,7 @@ export const cibCodes: Readonly<Record<string, { readonly title: string; readonl
     explanation:
       'An element or attribute is unknown, misplaced or missing, a value is invalid, an id is used twice, or a reference has no ' +
       'target. A node refuses such a CIB at its first start, and any change that adds such a mistake. A stored CIB still loads, ' +
-      'and its mistakes do not block other changes.',
+      'and its mistakes do not block other changes. If a file lacks an id that is only a label, as that of an nvpair, it is supplied.',
   },
   CB016: {
     title: 'A node of the CIB disagrees with the nodelist',
