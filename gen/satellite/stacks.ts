@@ -135,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: 'ff398ce66da86ca7d79a2c4dd45a504df9f94c39fae306572d2e6111bb0293c2',
+  hash: 'e117e3e4cf46e61e25e0186892a2c8c1a5b92c660e78eb09aa7792c2bbb013aa',
   config: settings.fields,
   phases: [],
   state: rules.state,

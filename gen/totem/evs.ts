@@ -56,6 +56,8 @@ import {
   type MergeDetect,
   MergeDetectShape,
   type Missing,
+  type RingExhausted,
+  RingExhaustedShape,
   type Saved,
   SavedShape,
   type Sequenced,
@@ -106,7 +108,7 @@ import {
  * the old ring's remaining messages, the transitional configuration and the regular configuration.
  * 4. Operational (this file and `totem/evs/delivery`). The token holder retransmits requested messages, requests its own missing
  * ones, and numbers and sends new ones. Every member delivers messages in the order of their numbers.
- * 5. Token loss, a join or a message from another ring starts Gather again.
+ * 5. Token loss, a join, a message from another ring or a counter that reaches `renewAt` starts Gather again.
  *
  * Invariants, with their property names and some of the models in totem/models that check them:
  *
@@ -115,17 +117,18 @@ import {
  * - Members deliver each message at most once and in order. Members that move to the next ring together have delivered the same
  * messages: `once`, `ordered` and `atomic`, in `Order2`, `OrderSplit` and `Formed3Crash`.
  * - A message is released only when every member has received it: `releasedByAll`, in all models derived from `RingRules`.
+ * - No counter outgrows its field on the wire: `countersFit`, in `RenewsByHops` and `RenewsByMessages`.
  * - Connected nodes form one ring soon after the last fault: `formsSoon` and `settles`, in the simulations `Steps` and `Storm`.
  *
  * The *aru* ("all received up to") is the highest sequence number up to which a node has every message. A *visit* is one receipt of
  * the token, and the *hop* counts how often the token has been forwarded (corosync's `token_seq`).
  *
  * Not modelled: the pause timer (a host that was suspended drains its socket itself), the interface check, the heartbeat (off by
- * default), wrapping sequence numbers (a ring ends long before 2^31 messages), the random delay before a join (`send_join`, 0 by
- * default), and the opposite byte order inside stored messages.
+ * default), the random delay before a join (`send_join`, 0 by default), and the opposite byte order inside stored messages.
  *
  * Deliberate differences from corosync:
  *
+ * - Counters never wrap. The members form a new ring before that, on which they begin at 0. To corosync this is an ordinary join.
  * - Commit drops a multicast of the ring being formed, which no member can have sent yet. corosync stores it with the old ring's.
  * - Unless `answersStaleJoins` is set, two kinds of join get no answer, because the answers can livelock
  * (src/docs/check/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
@@ -147,6 +150,7 @@ const Ringing$ = maker<Saved>('kind', 'token')
 const MergeDetect$ = maker<MergeDetect>('kind', 'ring')
 const Token$ = maker<Token>('kind', 'ring', 'seq', 'hop', 'aru', 'aruBy', 'missing', 'fcc', 'backlog', 'moreOld')
 const Join$ = maker<Join>('kind', 'proc', 'failed', 'ringSeq', 'leaving')
+const RingExhausted$ = maker<RingExhausted>('kind', 'ring')
 const Mcast$ = maker<Mcast>('kind', 'of')
 const Missing$ = maker<Missing>('ring', 'seq')
 const Mcasted$ = maker<Mcasted>('ring', 'seq', 'ordinal', 'from', 'safe', 'body')
@@ -189,6 +193,10 @@ export interface EvsConfig {
   readonly answersStaleJoins: boolean
   /** Every message is delivered only once every member has it. corosync never does this. */
   readonly safe: boolean
+  /**
+   * A ring is renewed when its token's `seq` or `hop` reaches this value. Both have 32 bits on the wire, and this is below 2^31.
+   */
+  readonly renewAt: number
 }
 
 export interface EvsState {
@@ -519,27 +527,32 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
 
 /**
  * The ring sequence number continues above the stored one, so that a restarted node never mistakes its old ring for its current
- * one. (spec/totem/evs.mu:176)
+ * one. (spec/totem/evs.mu:180)
  */
 function onStart(x: EvsWork): void {
   const { self, state } = x
-  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '177:34') }))
-  state.heardSeq = x.wrote(122, int(state.stored + 1, '178:23'))
+  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '181:34') }))
+  state.heardSeq = x.wrote(122, int(state.stored + 1, '182:23'))
   enterGather(x, 'InterfaceUp')
 }
 
-/** spec/totem/evs.mu:184 */
+/** spec/totem/evs.mu:188 */
 function onToken(x: EvsWork, token: Token): void {
   const { config, self, state } = x
   detectIdle(x, token.seq)
   if (!x.asked(123, same(token.ring, state.ring))) return x.refuse(123) // a token of another ring
   if (!x.asked(124, token.hop > state.myHop)) return x.refuse(124) // a token seen before
   // the token's sequence number is too far ahead
-  if (!x.asked(125, int(token.seq - state.aru, '189:10') < 16384)) return x.refuse(125)
+  if (!x.asked(125, int(token.seq - state.aru, '193:10') < 16384)) return x.refuse(125)
+  const exhausted = state.phase === 'Operational' && Math.max(token.seq, token.hop) >= config.renewAt
+  if (x.asked(126, exhausted)) {
+    renew(x)
+  }
+  if (!x.asked(127, !exhausted)) return x.refuse(127) // the ring is being renewed
   const before2 = state.lastAru
-  state.lastAru = x.wrote(126, token.aru)
-  if (x.asked(127, state.phase === 'Operational')) {
-    state.safeUpTo = x.wrote(128, Math.max(state.safeUpTo, Math.min(before2, token.aru)))
+  state.lastAru = x.wrote(128, token.aru)
+  if (x.asked(129, state.phase === 'Operational')) {
+    state.safeUpTo = x.wrote(130, Math.max(state.safeUpTo, Math.min(before2, token.aru)))
     release(x, Math.min(token.aru, before2))
   }
   const queued: number = state.phase === 'Recovery'
@@ -554,98 +567,98 @@ function onToken(x: EvsWork, token: Token): void {
   for (const seq of resent.items) {
     retransmit(x, seq)
   }
-  allowed = int(allowed - size(resent), '205:16')
+  allowed = int(allowed - size(resent), '212:16')
   const others = new List<Missing>(
     t.missing.items.filter(m2 => !(same(m2.ring, state.ring) && has(toSet(resent), m2.seq))),
   )
   const asked = requestMissing(x, others, t.seq)
   t = alter(t, { missing: asked })
-  if (x.asked(129, config.cancelHoldOnRetransmit && (size(t.missing) > 0 || size(resent) > 0))) {
-    state.held = x.wrote(130, false)
+  if (x.asked(131, config.cancelHoldOnRetransmit && (size(t.missing) > 0 || size(resent) > 0))) {
+    state.held = x.wrote(132, false)
   }
   if (x.asked(
-    131,
-    int(int(int(state.released + 16384, '211:8') - allowed, '211:8') - config.window, '211:8') < t.seq,
+    133,
+    int(int(int(state.released + 16384, '218:8') - allowed, '218:8') - config.window, '218:8') < t.seq,
   )) {
     allowed = 0
   }
   const sent = sendNew(x, t.seq, allowed)
-  const total = int(size(resent) + sent, '213:17')
+  const total = int(size(resent) + sent, '220:17')
   t = alter(t, {
-    seq: int(t.seq + sent, '215:12'),
-    fcc: Math.max(int(int(t.fcc + total, '216:16') - state.sentLast, '216:16'), 0),
-    backlog: Math.max(int(int(t.backlog + queued, '217:20') - state.waitedLast, '217:20'), 0),
+    seq: int(t.seq + sent, '222:12'),
+    fcc: Math.max(int(int(t.fcc + total, '223:16') - state.sentLast, '223:16'), 0),
+    backlog: Math.max(int(int(t.backlog + queued, '224:20') - state.waitedLast, '224:20'), 0),
   })
-  state.sentLast = x.wrote(132, total)
-  state.waitedLast = x.wrote(133, queued)
-  if (x.asked(134, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
+  state.sentLast = x.wrote(134, total)
+  state.waitedLast = x.wrote(135, queued)
+  if (x.asked(136, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
     t = alter(t, { aru: state.aru, aruBy: state.aru === t.seq ? null : self })
   }
-  state.stuck = x.wrote(135, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '224:62') : 0)
-  if (x.asked(136, state.stuck > config.failToReceive && t.aruBy === self)) {
-    state.gaveUp = x.wrote(137, true)
-    state.failed = x.wrote(138, union(state.failed, setOf<NodeId>([self])))
-    if (x.asked(139, state.phase === 'Recovery')) {
+  state.stuck = x.wrote(137, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '231:62') : 0)
+  if (x.asked(138, state.stuck > config.failToReceive && t.aruBy === self)) {
+    state.gaveUp = x.wrote(139, true)
+    state.failed = x.wrote(140, union(state.failed, setOf<NodeId>([self])))
+    if (x.asked(141, state.phase === 'Recovery')) {
       restoreOldRing(x)
     }
     enterGather(x, 'FailedToReceive')
   } else {
-    state.myHop = x.wrote(140, token.hop)
-    t = alter(t, { hop: int(t.hop + 1, '233:26') })
-    if (x.asked(141, state.phase === 'Recovery')) {
+    state.myHop = x.wrote(142, token.hop)
+    t = alter(t, { hop: int(t.hop + 1, '240:26') })
+    if (x.asked(143, state.phase === 'Recovery')) {
       t = countRotation(x, t)
     }
-    state.saved = x.wrote(142, Ringing$({ kind: 'Ringing', token: t }))
+    state.saved = x.wrote(144, Ringing$({ kind: 'Ringing', token: t }))
     const holds = isRep(x) && state.held
-    if (x.asked(143, !holds)) {
+    if (x.asked(145, !holds)) {
       sendSaved(x)
     }
-    if (x.asked(144, state.phase === 'Operational')) {
+    if (x.asked(146, state.phase === 'Operational')) {
       deliver(x)
     }
     x.arm(tokenLost, config.token)
     x.arm(resend, config.tokenRetransmit)
-    if (x.asked(145, holds)) {
+    if (x.asked(147, holds)) {
       x.arm(holdToken, config.hold)
     }
   }
 }
 
-/** spec/totem/evs.mu:359 */
+/** spec/totem/evs.mu:373 */
 function onHoldToken(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:362 */
+/** spec/totem/evs.mu:376 */
 function onResend(x: EvsWork): void {
   const { config } = x
   sendSaved(x)
   x.arm(resend, config.tokenRetransmit)
 }
 
-/** spec/totem/evs.mu:368 */
+/** spec/totem/evs.mu:382 */
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(146, same(theirs, state.ring))) return x.refuse(146) // it belongs to another ring
-  state.unchanged = x.wrote(147, 0)
-  if (x.asked(148, isRep(x))) {
+  if (!x.asked(148, same(theirs, state.ring))) return x.refuse(148) // it belongs to another ring
+  state.unchanged = x.wrote(149, 0)
+  if (x.asked(150, isRep(x))) {
     x.cancel(holdToken)
     sendSaved(x)
   }
 }
 
-/** spec/totem/evs.mu:376 */
+/** spec/totem/evs.mu:390 */
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(149, same(theirs, state.ring))) return x.refuse(149) // it belongs to another ring
-  state.unchanged = x.wrote(150, 0)
+  if (!x.asked(151, same(theirs, state.ring))) return x.refuse(151) // it belongs to another ring
+  state.unchanged = x.wrote(152, 0)
 }
 
 /** spec/totem/evs/delivery.mu:7 */
 function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(151, !same(of2.ring, state.ring))) {
-    state.proc = x.wrote(152, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(153, !same(of2.ring, state.ring))) {
+    state.proc = x.wrote(154, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInOperational')
   } else {
     storeMessage(x, of2)
@@ -656,9 +669,9 @@ function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
 /** spec/totem/evs/delivery.mu:17 */
 function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(153, !same(of2.ring, state.ring))) {
-    if (!x.asked(154, !has(state.proc, of2.from))) return x.refuse(154) // the sender is already a candidate
-    state.proc = x.wrote(155, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(155, !same(of2.ring, state.ring))) {
+    if (!x.asked(156, !has(state.proc, of2.from))) return x.refuse(156) // the sender is already a candidate
+    state.proc = x.wrote(157, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInGather')
   } else {
     storeMessage(x, of2)
@@ -671,13 +684,13 @@ function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
  */
 function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (!x.asked(156, same(of2.ring, state.ring))) return x.refuse(156) // it belongs to another ring
+  if (!x.asked(158, same(of2.ring, state.ring))) return x.refuse(158) // it belongs to another ring
   // only messages of old rings are sent during recovery
-  if (!x.asked(157, of2.body.kind === 'Old')) return x.refuse(157)
-  if (x.asked(158, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
+  if (!x.asked(159, of2.body.kind === 'Old')) return x.refuse(159)
+  if (x.asked(160, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
     const key = of2.seq
-    state.fresh = x.wrote(159, put(state.fresh, key, of2))
-    state.high = x.wrote(160, Math.max(state.high, of2.seq))
+    state.fresh = x.wrote(161, put(state.fresh, key, of2))
+    state.high = x.wrote(162, Math.max(state.high, of2.seq))
   }
   updateAru(x)
 }
@@ -685,10 +698,10 @@ function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
 /** spec/totem/evs/delivery.mu:61 */
 function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   const { state } = x
-  if (x.asked(161, first2)) {
-    state.urgent = x.wrote(162, append(state.urgent, body2))
+  if (x.asked(163, first2)) {
+    state.urgent = x.wrote(164, append(state.urgent, body2))
   } else {
-    state.queue = x.wrote(163, append(state.queue, body2))
+    state.queue = x.wrote(165, append(state.queue, body2))
   }
   cancelHold(x)
 }
@@ -698,10 +711,10 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
   const { state } = x
   const pending = first2 ? state.urgent : state.queue
   const next = same(last(pending), before2) ? append(take(pending, size(pending) - 1), both) : append(pending, alone)
-  if (x.asked(164, first2)) {
-    state.urgent = x.wrote(165, next)
+  if (x.asked(166, first2)) {
+    state.urgent = x.wrote(167, next)
   } else {
-    state.queue = x.wrote(166, next)
+    state.queue = x.wrote(168, next)
   }
   cancelHold(x)
 }
@@ -713,11 +726,11 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
  */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(167, same(done2, state.ring))) return x.refuse(167) // the synchronisation belongs to an earlier ring
-  state.waiting = x.wrote(168, false)
-  state.queue = x.wrote(169, concat(state.queue, state.urgent))
-  state.urgent = x.wrote(170, List.of<Body>())
-  if (x.asked(171, size(state.queue) !== 0)) {
+  if (!x.asked(169, same(done2, state.ring))) return x.refuse(169) // the synchronisation belongs to an earlier ring
+  state.waiting = x.wrote(170, false)
+  state.queue = x.wrote(171, concat(state.queue, state.urgent))
+  state.urgent = x.wrote(172, List.of<Body>())
+  if (x.asked(173, size(state.queue) !== 0)) {
     cancelHold(x)
   }
 }
@@ -747,24 +760,24 @@ function onTokenLostInRecovery(x: EvsWork): void {
 /** spec/totem/evs/gather.mu:28 */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(172, isRep(x))) return x.refuse(172) // only the representative announces the ring
+  if (!x.asked(174, isRep(x))) return x.refuse(174) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
 /** spec/totem/evs/gather.mu:35 */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(173, !same(theirs, state.ring))) return x.refuse(173) // it announces this node's own ring
-  state.proc = x.wrote(174, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(175, !same(theirs, state.ring))) return x.refuse(175) // it announces this node's own ring
+  state.proc = x.wrote(176, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInOperational')
 }
 
 /** spec/totem/evs/gather.mu:41 */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(175, !same(theirs, state.ring))) return x.refuse(175) // it announces this node's own ring
-  if (!x.asked(176, !has(state.proc, peer))) return x.refuse(176) // the sender is already a candidate
-  state.proc = x.wrote(177, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(177, !same(theirs, state.ring))) return x.refuse(177) // it announces this node's own ring
+  if (!x.asked(178, !has(state.proc, peer))) return x.refuse(178) // the sender is already a candidate
+  state.proc = x.wrote(179, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInGather')
 }
 
@@ -787,12 +800,12 @@ function onJoinInOperational(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  state.heardSeq = x.wrote(178, Math.max(state.heardSeq, ringSeq))
-  if (!x.asked(179, !has(accused, self))) return x.refuse(179) // the join lists this node as failed
+  state.heardSeq = x.wrote(180, Math.max(state.heardSeq, ringSeq))
+  if (!x.asked(181, !has(accused, self))) return x.refuse(181) // the join lists this node as failed
   // the join is older than this node's ring
-  if (!x.asked(180, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(180)
+  if (!x.asked(182, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(182)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
-  if (x.asked(181, state.phase === 'Operational')) {
+  if (x.asked(183, state.phase === 'Operational')) {
     enterGather(x, 'JoinInOperational')
   }
 }
@@ -800,16 +813,16 @@ function onJoinInOperational(
 /** spec/totem/evs/gather.mu:100 */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(182, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(184, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
 /** spec/totem/evs/gather.mu:105 */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(183, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(185, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(184, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(184)
+  if (!x.asked(186, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(186)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInCommit')
 }
@@ -817,9 +830,9 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
 /** spec/totem/evs/gather.mu:112 */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(185, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(187, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(186, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(186)
+  if (!x.asked(188, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(188)
   restoreOldRing(x)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
@@ -829,10 +842,10 @@ function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, 
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
-  if (!x.asked(187, same(toSet(c.members), candidates(x)))) return x.refuse(187)
-  if (!x.asked(188, c.ring.seq > state.ring.seq)) return x.refuse(188) // an old commit token
+  if (!x.asked(189, same(toSet(c.members), candidates(x)))) return x.refuse(189)
+  if (!x.asked(190, c.ring.seq > state.ring.seq)) return x.refuse(190) // an old commit token
   // the commit token is not on its first rotation
-  if (!x.asked(189, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(189)
+  if (!x.asked(191, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(191)
   enterCommit(x, c)
 }
 
@@ -844,9 +857,9 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(190, c.ring.seq === state.ring.seq)) return x.refuse(190) // it belongs to another ring
+  if (!x.asked(192, c.ring.seq === state.ring.seq)) return x.refuse(192) // it belongs to another ring
   // the commit token lacks entries
-  if (!x.asked(191, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(191)
+  if (!x.asked(193, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(193)
   enterRecovery(x, c)
 }
 
@@ -857,11 +870,11 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
   // only the representative starts the ring token, and once
-  if (!x.asked(192, isRep(x) && !state.originated)) return x.refuse(192)
-  state.originated = x.wrote(193, true)
-  state.flagged = x.wrote(194, size(state.owed) !== 0)
+  if (!x.asked(194, isRep(x) && !state.originated)) return x.refuse(194)
+  state.originated = x.wrote(195, true)
+  state.flagged = x.wrote(196, size(state.owed) !== 0)
   state.saved = x.wrote(
-    195,
+    197,
     Ringing$({
       kind: 'Ringing',
       token: Token$({
@@ -885,7 +898,7 @@ function onCommitTokenInRecovery(x: EvsWork): void {
 
 /**
  * A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
- * (spec/totem/evs.mu:390)
+ * (spec/totem/evs.mu:404)
  */
 function onLeave(x: EvsWork): void {
   const { config, self, state } = x
@@ -902,13 +915,23 @@ function onLeave(x: EvsWork): void {
 }
 
 /**
+ * Drops the token and proposes the same members. Recovery completes the delivery of the old ring's messages. The causes of Gather are
+ * those of corosync, so this node reports the one that the others will. (spec/totem/evs.mu:255)
+ */
+function renew(x: EvsWork): void {
+  const { state } = x
+  x.emit(RingExhausted$({ kind: 'RingExhausted', ring: state.ring }))
+  enterGather(x, 'JoinInOperational')
+}
+
+/**
  * Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
- * (spec/totem/evs.mu:247)
+ * (spec/totem/evs.mu:261)
  */
 function detectIdle(x: EvsWork, seq: number): void {
   const { config, state } = x
   if (x.asked(0, seq === state.lastSeq)) {
-    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '249:24'), int(config.seqnoUnchanged + 1, '249:39')))
+    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '263:24'), int(config.seqnoUnchanged + 1, '263:39')))
     if (x.asked(2, !has(state.armed, mergeCheck))) {
       x.arm(mergeCheck, config.merge)
     }
@@ -923,7 +946,7 @@ function detectIdle(x: EvsWork, seq: number): void {
 
 /**
  * Frees the delivered messages that the token's aru has covered on two consecutive visits. No member can request them any more.
- * (spec/totem/evs.mu:270)
+ * (spec/totem/evs.mu:284)
  */
 function release(x: EvsWork, upTo: number): void {
   const { state } = x
@@ -933,26 +956,26 @@ function release(x: EvsWork, upTo: number): void {
   state.released = x.wrote(8, edge)
 }
 
-/** spec/totem/evs.mu:277 */
+/** spec/totem/evs.mu:291 */
 function retransmit(x: EvsWork, seq: number): void {
   const { config, state } = x
-  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '278:39') : valueAt(state.store, seq, '278:63')
+  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '292:39') : valueAt(state.store, seq, '292:63')
   x.send(Mcast$({ kind: 'Mcast', of: m }), config.peers)
 }
 
 /**
  * Appends this node's retransmission requests to the token's, up to 30 in all. It waits `missCount` visits, as a message may be late.
- * (spec/totem/evs.mu:283)
+ * (spec/totem/evs.mu:297)
  */
 function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
   const { config, state } = x
   let asked: List<Missing> = missing
-  for (const seq of range(int(state.aru + 1, '285:28'), last2, '285:28').items.filter(s => !hasMessage(x, s))) {
+  for (const seq of range(int(state.aru + 1, '299:28'), last2, '299:28').items.filter(s => !hasMessage(x, s))) {
     if (x.asked(9, size(asked) < 30)) {
-      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '287:24')))
+      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '301:24')))
       if (x.asked(
         11,
-        valueAt(state.missed, seq, '288:12') >= config.missCount &&
+        valueAt(state.missed, seq, '302:12') >= config.missCount &&
           !includes(asked, Missing$({ ring: state.ring, seq })),
       )) {
         asked = append(asked, Missing$({ ring: state.ring, seq }))
@@ -962,16 +985,16 @@ function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List
   return asked
 }
 
-/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:297) */
+/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:311) */
 function sendNew(x: EvsWork, last2: number, allowed: number): number {
   const { config, self, state } = x
   const bodies = take(state.phase === 'Recovery' ? state.owed : state.waiting ? state.urgent : state.queue, allowed)
   const count = size(bodies)
   let seq: number = last2
   for (const body2 of bodies.items) {
-    seq = int(seq + 1, '302:14')
+    seq = int(seq + 1, '316:14')
     const m = Mcasted$({ ring: state.ring, seq, ordinal: state.sentEver, from: self, safe: config.safe, body: body2 })
-    state.sentEver = x.wrote(12, int(state.sentEver + 1, '304:19'))
+    state.sentEver = x.wrote(12, int(state.sentEver + 1, '318:19'))
     if (x.asked(13, state.phase === 'Recovery')) {
       state.fresh = x.wrote(14, put(state.fresh, seq, m))
     } else {
@@ -994,13 +1017,13 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   return count
 }
 
-/** spec/totem/evs.mu:322 */
+/** spec/totem/evs.mu:336 */
 function updateAru(x: EvsWork): void {
   const { state } = x
   let at2: number = state.aru
-  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '324:36'))); turn++) {
-    round(turn, 20000, '324:5')
-    at2 = int(at2 + 1, '324:65')
+  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '338:36'))); turn++) {
+    round(turn, 20000, '338:5')
+    at2 = int(at2 + 1, '338:65')
   }
   state.aru = x.wrote(24, at2)
   state.missed = x.wrote(25, keepPairs(state.missed, (seq, n) => seq > at2))
@@ -1008,7 +1031,7 @@ function updateAru(x: EvsWork): void {
 
 /**
  * Updates `moreOld`, and installs the ring once enough rotations have shown every member that recovery is complete.
- * (spec/totem/evs.mu:330)
+ * (spec/totem/evs.mu:344)
  */
 function countRotation(x: EvsWork, token: Token): Token {
   const { state } = x
@@ -1026,13 +1049,13 @@ function countRotation(x: EvsWork, token: Token): Token {
   if (x.asked(31, times === 2)) {
     state.installSeq = x.wrote(32, t.seq)
   }
-  state.quiet = x.wrote(33, within(times, 0, 3, '344:5'))
+  state.quiet = x.wrote(33, within(times, 0, 3, '358:5'))
   if (x.asked(34, state.quiet >= 2 && state.installSeq <= state.aru)) {
     state.received = x.wrote(35, true)
   }
   state.rotations = x.wrote(
     36,
-    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '346:5'),
+    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '360:5'),
   )
   if (x.asked(37, state.rotations === 2)) {
     enterOperational(x)
@@ -1040,7 +1063,7 @@ function countRotation(x: EvsWork, token: Token): Token {
   return t
 }
 
-/** spec/totem/evs.mu:351 */
+/** spec/totem/evs.mu:365 */
 function sendSaved(x: EvsWork): void {
   const { self, state } = x
   const saved = state.saved
@@ -1424,32 +1447,32 @@ function enterOperational(x: EvsWork): void {
   state.lastAru = x.wrote(120, 0)
 }
 
-/** Returns the members that the next ring would have. (spec/totem/evs.mu:170) */
+/** Returns the members that the next ring would have. (spec/totem/evs.mu:174) */
 function candidates({ state }: EvsReading): SortedSet<NodeId> {
   return without(state.proc, state.failed)
 }
 
-/** spec/totem/evs.mu:171 */
+/** spec/totem/evs.mu:175 */
 function isRep({ self, state }: EvsReading): boolean {
   return state.ring.rep === self
 }
 
-/** spec/totem/evs.mu:172 */
+/** spec/totem/evs.mu:176 */
 function hasMessage({ state }: EvsReading, seq: number): boolean {
   return state.phase === 'Recovery' ? has(state.fresh, seq) : has(state.store, seq)
 }
 
 /**
  * Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
- * (spec/totem/evs.mu:261)
+ * (spec/totem/evs.mu:275)
  */
 function sendAllowance({ config, state }: EvsReading, token: Token, queued: number): number {
-  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '262:44')), 0)
-  const all = int(int(token.backlog + queued, '263:15') - state.waitedLast, '263:15')
+  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '276:44')), 0)
+  const all = int(int(token.backlog + queued, '277:15') - state.waitedLast, '277:15')
   if (all <= 0) {
     return most
   }
-  const share = div(int(config.window * state.waitedLast, '265:17'), all, '265:17')
+  const share = div(int(config.window * state.waitedLast, '279:17'), all, '279:17')
   return share > 0 ? Math.min(most, share) : most
 }
 
@@ -1506,6 +1529,7 @@ const settings: Settings<EvsConfig> = {
     { name: 'cancelHoldOnRetransmit', shape: { kind: 'bool' }, optional: true },
     { name: 'answersStaleJoins', shape: { kind: 'bool' }, optional: true },
     { name: 'safe', shape: { kind: 'bool' }, optional: true },
+    { name: 'renewAt', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     token: () => 3000,
@@ -1522,6 +1546,7 @@ const settings: Settings<EvsConfig> = {
     cancelHoldOnRetransmit: () => false,
     answersStaleJoins: () => false,
     safe: () => false,
+    renewAt: () => 2000000000,
   },
   requires: [
     { holds: ({ config, self }) => has(config.peers, self), reason: 'this node is not in the nodelist' },
@@ -1530,44 +1555,44 @@ const settings: Settings<EvsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 248, column: 8, text: 'seq == lastSeq' },
-  /* 1 */ { kind: 'assign', file, line: 249, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
-  /* 2 */ { kind: 'if', file, line: 250, column: 10, text: 'not armed(mergeCheck)' },
-  /* 3 */ { kind: 'assign', file, line: 252, column: 7, text: 'unchanged := 0', field: 'unchanged' },
-  /* 4 */ { kind: 'assign', file, line: 256, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
-  /* 5 */ { kind: 'assign', file, line: 257, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
-  /* 6 */ { kind: 'when', file, line: 272, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
-  /* 7 */ { kind: 'assign', file, line: 273, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
-  /* 8 */ { kind: 'assign', file, line: 274, column: 5, text: 'released := edge', field: 'released' },
-  /* 9 */ { kind: 'if', file, line: 286, column: 10, text: 'size(asked) < 30' },
-  /* 10 */ { kind: 'assign', file, line: 287, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
-  /* 11 */ { kind: 'if', file, line: 288, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
-  /* 12 */ { kind: 'assign', file, line: 304, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
-  /* 13 */ { kind: 'if', file, line: 305, column: 10, text: 'phase == Recovery' },
-  /* 14 */ { kind: 'assign', file, line: 305, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
-  /* 15 */ { kind: 'assign', file, line: 305, column: 63, text: 'store[seq] := m', field: 'store' },
-  /* 16 */ { kind: 'if', file, line: 309, column: 8, text: 'phase == Recovery' },
-  /* 17 */ { kind: 'assign', file, line: 310, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
-  /* 18 */ { kind: 'if', file, line: 311, column: 15, text: 'awaitingSync' },
-  /* 19 */ { kind: 'assign', file, line: 312, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
-  /* 20 */ { kind: 'assign', file, line: 314, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
-  /* 21 */ { kind: 'if', file, line: 317, column: 8, text: 'count > 0' },
-  /* 22 */ { kind: 'assign', file, line: 317, column: 20, text: 'high := seq', field: 'high' },
-  /* 23 */ { kind: 'while', file, line: 324, column: 11, text: 'at < high and hasMessage(at + 1)' },
-  /* 24 */ { kind: 'assign', file, line: 325, column: 5, text: 'aru := at', field: 'aru' },
-  /* 25 */ { kind: 'assign', file, line: 326, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
-  /* 26 */ { kind: 'if', file, line: 332, column: 8, text: 'retransQueue != []' },
-  /* 27 */ { kind: 'if', file, line: 333, column: 10, text: 'not t.moreOld' },
-  /* 28 */ { kind: 'assign', file, line: 335, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
-  /* 29 */ { kind: 'if', file, line: 337, column: 15, text: 't.moreOld and hasSetMoreOld' },
-  /* 30 */ { kind: 'assign', file, line: 339, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
-  /* 31 */ { kind: 'if', file, line: 343, column: 8, text: 'times == 2' },
-  /* 32 */ { kind: 'assign', file, line: 343, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
-  /* 33 */ { kind: 'assign', file, line: 344, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
-  /* 34 */ { kind: 'if', file, line: 345, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
-  /* 35 */ { kind: 'assign', file, line: 345, column: 54, text: 'received := true', field: 'received' },
-  /* 36 */ { kind: 'assign', file, line: 346, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
-  /* 37 */ { kind: 'if', file, line: 347, column: 8, text: 'rotations == 2' },
+  /* 0 */ { kind: 'if', file, line: 262, column: 8, text: 'seq == lastSeq' },
+  /* 1 */ { kind: 'assign', file, line: 263, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
+  /* 2 */ { kind: 'if', file, line: 264, column: 10, text: 'not armed(mergeCheck)' },
+  /* 3 */ { kind: 'assign', file, line: 266, column: 7, text: 'unchanged := 0', field: 'unchanged' },
+  /* 4 */ { kind: 'assign', file, line: 270, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
+  /* 5 */ { kind: 'assign', file, line: 271, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
+  /* 6 */ { kind: 'when', file, line: 286, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
+  /* 7 */ { kind: 'assign', file, line: 287, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
+  /* 8 */ { kind: 'assign', file, line: 288, column: 5, text: 'released := edge', field: 'released' },
+  /* 9 */ { kind: 'if', file, line: 300, column: 10, text: 'size(asked) < 30' },
+  /* 10 */ { kind: 'assign', file, line: 301, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
+  /* 11 */ { kind: 'if', file, line: 302, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
+  /* 12 */ { kind: 'assign', file, line: 318, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
+  /* 13 */ { kind: 'if', file, line: 319, column: 10, text: 'phase == Recovery' },
+  /* 14 */ { kind: 'assign', file, line: 319, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
+  /* 15 */ { kind: 'assign', file, line: 319, column: 63, text: 'store[seq] := m', field: 'store' },
+  /* 16 */ { kind: 'if', file, line: 323, column: 8, text: 'phase == Recovery' },
+  /* 17 */ { kind: 'assign', file, line: 324, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
+  /* 18 */ { kind: 'if', file, line: 325, column: 15, text: 'awaitingSync' },
+  /* 19 */ { kind: 'assign', file, line: 326, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
+  /* 20 */ { kind: 'assign', file, line: 328, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
+  /* 21 */ { kind: 'if', file, line: 331, column: 8, text: 'count > 0' },
+  /* 22 */ { kind: 'assign', file, line: 331, column: 20, text: 'high := seq', field: 'high' },
+  /* 23 */ { kind: 'while', file, line: 338, column: 11, text: 'at < high and hasMessage(at + 1)' },
+  /* 24 */ { kind: 'assign', file, line: 339, column: 5, text: 'aru := at', field: 'aru' },
+  /* 25 */ { kind: 'assign', file, line: 340, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
+  /* 26 */ { kind: 'if', file, line: 346, column: 8, text: 'retransQueue != []' },
+  /* 27 */ { kind: 'if', file, line: 347, column: 10, text: 'not t.moreOld' },
+  /* 28 */ { kind: 'assign', file, line: 349, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
+  /* 29 */ { kind: 'if', file, line: 351, column: 15, text: 't.moreOld and hasSetMoreOld' },
+  /* 30 */ { kind: 'assign', file, line: 353, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
+  /* 31 */ { kind: 'if', file, line: 357, column: 8, text: 'times == 2' },
+  /* 32 */ { kind: 'assign', file, line: 357, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
+  /* 33 */ { kind: 'assign', file, line: 358, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
+  /* 34 */ { kind: 'if', file, line: 359, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
+  /* 35 */ { kind: 'assign', file, line: 359, column: 54, text: 'received := true', field: 'received' },
+  /* 36 */ { kind: 'assign', file, line: 360, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
+  /* 37 */ { kind: 'if', file, line: 361, column: 8, text: 'rotations == 2' },
   /* 38 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 41, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
   /* 39 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 42, column: 7, text: 'store[m.seq] := m', field: 'store' },
   /* 40 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 43, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
@@ -1651,81 +1676,83 @@ const sites: readonly Site[] = [
   /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'released := delivered', field: 'released' },
   /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
   /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 89, column: 5, text: 'lastAru := 0', field: 'lastAru' },
-  /* 121 */ { kind: 'assign', file, line: 177, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
-  /* 122 */ { kind: 'assign', file, line: 178, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
-  /* 123 */ { kind: 'when', file, line: 186, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
-  /* 124 */ { kind: 'when', file, line: 187, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
-  /* 125 */ { kind: 'when', file, line: 189, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
-  /* 126 */ { kind: 'assign', file, line: 191, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
-  /* 127 */ { kind: 'if', file, line: 194, column: 8, text: 'phase == Operational' },
-  /* 128 */ { kind: 'assign', file, line: 195, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
-  /* 129 */ { kind: 'if', file, line: 209, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
-  /* 130 */ { kind: 'assign', file, line: 209, column: 86, text: 'held := false', field: 'held' },
-  /* 131 */ { kind: 'if', file, line: 211, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
-  /* 132 */ { kind: 'assign', file, line: 219, column: 5, text: 'sentLast := total', field: 'sentLast' },
-  /* 133 */ { kind: 'assign', file, line: 220, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
-  /* 134 */ { kind: 'if', file, line: 221, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
-  /* 135 */ { kind: 'assign', file, line: 224, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
-  /* 136 */ { kind: 'if', file, line: 225, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
-  /* 137 */ { kind: 'assign', file, line: 226, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
-  /* 138 */ { kind: 'assign', file, line: 227, column: 7, text: 'failed := failed + { self }', field: 'failed' },
-  /* 139 */ { kind: 'if', file, line: 229, column: 10, text: 'phase == Recovery' },
-  /* 140 */ { kind: 'assign', file, line: 232, column: 7, text: 'myHop := token.hop', field: 'myHop' },
-  /* 141 */ { kind: 'if', file, line: 234, column: 10, text: 'phase == Recovery' },
-  /* 142 */ { kind: 'assign', file, line: 235, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
-  /* 143 */ { kind: 'if', file, line: 237, column: 10, text: 'not holds' },
-  /* 144 */ { kind: 'if', file, line: 238, column: 10, text: 'phase == Operational' },
-  /* 145 */ { kind: 'if', file, line: 241, column: 10, text: 'holds' },
-  /* 146 */ { kind: 'when', file, line: 369, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 147 */ { kind: 'assign', file, line: 370, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 148 */ { kind: 'if', file, line: 371, column: 8, text: 'isRep()' },
-  /* 149 */ { kind: 'when', file, line: 377, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 150 */ { kind: 'assign', file, line: 378, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 151 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
-  /* 152 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 153 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },
-  /* 154 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 19, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
-  /* 155 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 20, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 156 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 29, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
-  /* 157 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
-  /* 158 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 31, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
-  /* 159 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 32, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
-  /* 160 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 33, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
-  /* 161 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 62, column: 8, text: 'first' },
-  /* 162 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
-  /* 163 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
-  /* 164 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 70, column: 8, text: 'first' },
-  /* 165 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 16, text: 'urgent := next', field: 'urgent' },
-  /* 166 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 40, text: 'queue := next', field: 'queue' },
-  /* 167 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 77, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
-  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 78, column: 5, text: 'awaitingSync := false', field: 'waiting' },
-  /* 169 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 79, column: 5, text: 'queue := queue + urgent', field: 'queue' },
-  /* 170 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 80, column: 5, text: 'urgent := []', field: 'urgent' },
-  /* 171 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 81, column: 8, text: 'queue != []' },
-  /* 172 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
-  /* 173 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 174 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 175 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 176 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
-  /* 177 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 178 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 179 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
-  /* 180 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
-  /* 181 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
-  /* 182 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 183 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 184 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 185 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 186 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 187 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 188 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 189 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 191 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 192 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
-  /* 194 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
-  /* 195 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 121 */ { kind: 'assign', file, line: 181, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
+  /* 122 */ { kind: 'assign', file, line: 182, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
+  /* 123 */ { kind: 'when', file, line: 190, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
+  /* 124 */ { kind: 'when', file, line: 191, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
+  /* 125 */ { kind: 'when', file, line: 193, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
+  /* 126 */ { kind: 'if', file, line: 195, column: 8, text: 'exhausted' },
+  /* 127 */ { kind: 'when', file, line: 196, column: 10, text: 'not exhausted', reason: 'the ring is being renewed' },
+  /* 128 */ { kind: 'assign', file, line: 198, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
+  /* 129 */ { kind: 'if', file, line: 201, column: 8, text: 'phase == Operational' },
+  /* 130 */ { kind: 'assign', file, line: 202, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
+  /* 131 */ { kind: 'if', file, line: 216, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
+  /* 132 */ { kind: 'assign', file, line: 216, column: 86, text: 'held := false', field: 'held' },
+  /* 133 */ { kind: 'if', file, line: 218, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
+  /* 134 */ { kind: 'assign', file, line: 226, column: 5, text: 'sentLast := total', field: 'sentLast' },
+  /* 135 */ { kind: 'assign', file, line: 227, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
+  /* 136 */ { kind: 'if', file, line: 228, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
+  /* 137 */ { kind: 'assign', file, line: 231, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
+  /* 138 */ { kind: 'if', file, line: 232, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
+  /* 139 */ { kind: 'assign', file, line: 233, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
+  /* 140 */ { kind: 'assign', file, line: 234, column: 7, text: 'failed := failed + { self }', field: 'failed' },
+  /* 141 */ { kind: 'if', file, line: 236, column: 10, text: 'phase == Recovery' },
+  /* 142 */ { kind: 'assign', file, line: 239, column: 7, text: 'myHop := token.hop', field: 'myHop' },
+  /* 143 */ { kind: 'if', file, line: 241, column: 10, text: 'phase == Recovery' },
+  /* 144 */ { kind: 'assign', file, line: 242, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
+  /* 145 */ { kind: 'if', file, line: 244, column: 10, text: 'not holds' },
+  /* 146 */ { kind: 'if', file, line: 245, column: 10, text: 'phase == Operational' },
+  /* 147 */ { kind: 'if', file, line: 248, column: 10, text: 'holds' },
+  /* 148 */ { kind: 'when', file, line: 383, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 149 */ { kind: 'assign', file, line: 384, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 150 */ { kind: 'if', file, line: 385, column: 8, text: 'isRep()' },
+  /* 151 */ { kind: 'when', file, line: 391, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 152 */ { kind: 'assign', file, line: 392, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 153 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
+  /* 154 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 155 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },
+  /* 156 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 19, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
+  /* 157 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 20, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 158 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 29, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
+  /* 159 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
+  /* 160 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 31, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
+  /* 161 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 32, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
+  /* 162 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 33, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
+  /* 163 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 62, column: 8, text: 'first' },
+  /* 164 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
+  /* 165 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
+  /* 166 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 70, column: 8, text: 'first' },
+  /* 167 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 16, text: 'urgent := next', field: 'urgent' },
+  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 40, text: 'queue := next', field: 'queue' },
+  /* 169 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 77, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
+  /* 170 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 78, column: 5, text: 'awaitingSync := false', field: 'waiting' },
+  /* 171 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 79, column: 5, text: 'queue := queue + urgent', field: 'queue' },
+  /* 172 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 80, column: 5, text: 'urgent := []', field: 'urgent' },
+  /* 173 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 81, column: 8, text: 'queue != []' },
+  /* 174 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
+  /* 175 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 176 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 177 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 178 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
+  /* 179 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 180 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 181 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
+  /* 182 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
+  /* 183 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
+  /* 184 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 185 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 186 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 187 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 188 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 189 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 191 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 192 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 193 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 194 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 195 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
+  /* 196 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 197 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {
@@ -1788,16 +1815,16 @@ const rules: Rules<EvsConfig, EvsState> = {
   draft: (before, write) => produce<EvsState, Open<EvsState>>(before, write),
 }
 
-/** spec/totem/evs.mu:47 */
+/** spec/totem/evs.mu:49 */
 export const Evs: Machine<EvsConfig, EvsState, {
   hears: Send | SendTogether | SyncDone | Leave,
-  emits: Sequenced | Delivered | GatherEntered | Moved | Installed,
+  emits: RingExhausted | Sequenced | Delivered | GatherEntered | Moved | Installed,
   messages: Token | HoldCancel | Mcast | MergeDetect | Join | CommitToken,
 }> = {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: '711092b1c09ae06eb5175e2a7375489f5d214d999e4cb1c5b4f175323da997d0',
+  hash: '894742fa5c0456bec077089c5914f5f5cd40701016482c76350b159ae4dd6e11',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,
@@ -1812,7 +1839,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   receives: [TokenShape, HoldCancelShape, McastShape, MergeDetectShape, JoinShape, CommitTokenShape],
   hears: [SendShape, SendTogetherShape, SyncDoneShape, LeaveShape],
   sends: [McastShape, TokenShape, CommitTokenShape, HoldCancelShape, JoinShape, MergeDetectShape],
-  emits: [SequencedShape, DeliveredShape, GatherEnteredShape, MovedShape, InstalledShape],
+  emits: [RingExhaustedShape, SequencedShape, DeliveredShape, GatherEnteredShape, MovedShape, InstalledShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

@@ -500,7 +500,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totem/totempg',
-  hash: 'ba7d9114e4b6f6047d9537b218707fed93f7205760af8322b99350c2335fe041',
+  hash: '69168c7b509958b3e044d05ea4af88f6eebd07293c8cb273a7bd4451a9011eaf',
   config: settings.fields,
   phases: [],
   state: rules.state,

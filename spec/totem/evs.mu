@@ -16,7 +16,7 @@
 ///    the old ring's remaining messages, the transitional configuration and the regular configuration.
 /// 4. Operational (this file and `totem/evs/delivery`). The token holder retransmits requested messages, requests its own missing
 ///    ones, and numbers and sends new ones. Every member delivers messages in the order of their numbers.
-/// 5. Token loss, a join or a message from another ring starts Gather again.
+/// 5. Token loss, a join, a message from another ring or a counter that reaches `renewAt` starts Gather again.
 ///
 /// Invariants, with their property names and some of the models in totem/models that check them:
 ///
@@ -25,24 +25,26 @@
 /// - Members deliver each message at most once and in order. Members that move to the next ring together have delivered the same
 ///   messages: `once`, `ordered` and `atomic`, in `Order2`, `OrderSplit` and `Formed3Crash`.
 /// - A message is released only when every member has received it: `releasedByAll`, in all models derived from `RingRules`.
+/// - No counter outgrows its field on the wire: `countersFit`, in `RenewsByHops` and `RenewsByMessages`.
 /// - Connected nodes form one ring soon after the last fault: `formsSoon` and `settles`, in the simulations `Steps` and `Storm`.
 ///
 /// The *aru* ("all received up to") is the highest sequence number up to which a node has every message. A *visit* is one receipt of
 /// the token, and the *hop* counts how often the token has been forwarded (corosync's `token_seq`).
 ///
 /// Not modelled: the pause timer (a host that was suspended drains its socket itself), the interface check, the heartbeat (off by
-/// default), wrapping sequence numbers (a ring ends long before 2^31 messages), the random delay before a join (`send_join`, 0 by
-/// default), and the opposite byte order inside stored messages.
+/// default), the random delay before a join (`send_join`, 0 by default), and the opposite byte order inside stored messages.
 ///
 /// Deliberate differences from corosync:
 ///
+/// - Counters never wrap. The members form a new ring before that, on which they begin at 0. To corosync this is an ordinary join.
 /// - Commit drops a multicast of the ring being formed, which no member can have sent yet. corosync stores it with the old ring's.
 /// - Unless `answersStaleJoins` is set, two kinds of join get no answer, because the answers can livelock
 ///   (src/docs/check/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
 ///   but predates its ring.
 
 use totem/types: Ring, Body, SequencedMessage, Leave
-use totem/evs/messages: RetransmitRequest, Entry, Token, Mcast, Join, HoldCancel, SavedToken, Sequenced, ringSuccessor
+use totem/evs/messages: RetransmitRequest, Entry, Token, Mcast, Join, HoldCancel, SavedToken, Sequenced, RingExhausted,
+  ringSuccessor
 
 machine Evs {
   config {
@@ -69,6 +71,8 @@ machine Evs {
     answersStaleJoins: bool = false
     /// Every message is delivered only once every member has it. corosync never does this.
     safe: bool = false
+    /// A ring is renewed when its token's `seq` or `hop` reaches this value. Both have 32 bits on the wire, and this is below 2^31.
+    renewAt: int = 2_000_000_000
   }
 
   require self in config.peers else "this node is not in the nodelist"
@@ -187,6 +191,9 @@ machine Evs {
     when token.hop > myHop else "a token seen before"
     // No member can be this far ahead, so the token is not genuine. corosync asserts the same bound.
     when token.seq - aru < 16_384 else "the token's sequence number is too far ahead"
+    let exhausted = phase == Operational and max(token.seq, token.hop) >= config.renewAt
+    if exhausted { renew() }
+    when not exhausted else "the ring is being renewed"
     let before = lastAru
     lastAru := token.aru
     // Only an accepted token releases messages. corosync releases before the checks, so a duplicate counts as a second rotation. In
@@ -242,6 +249,13 @@ machine Evs {
     }
   }
   ignore Token in Gather, Commit because "tokens are discarded until recovery begins"
+
+  /// Drops the token and proposes the same members. Recovery completes the delivery of the old ring's messages. The causes of Gather are
+  /// those of corosync, so this node reports the one that the others will.
+  routine renew() {
+    emit RingExhausted(ring)
+    enterGather(JoinInOperational)
+  }
 
   /// Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
   routine detectIdle(seq: int) {

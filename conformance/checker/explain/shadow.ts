@@ -98,7 +98,9 @@ export type Implementation = 'corosync' | 'Muster'
 export function shadowOf(machine: AnyMachine, self: NodeId, implementation: Implementation): Shadow | undefined {
   // The receivers of a multicast are not compared, so one peer stands for the rest of the nodelist.
   const peers = setOf([self, self === 1 ? 2 : 1])
-  const made = machine.configure(self, { peers, answersStaleJoins: implementation === 'corosync' })
+  // corosync never renews a ring.
+  const differences = implementation === 'corosync' && { answersStaleJoins: true, renewAt: 2 ** 32 }
+  const made = machine.configure(self, { peers, ...differences })
   return 'refused' in made ? undefined : { self, machine, context: { self, config: made.config }, steps: 0 }
 }
 

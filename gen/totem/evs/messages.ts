@@ -114,8 +114,14 @@ export type Saved =
 export type GatherEntered = Rec & { readonly kind: 'GatherEntered'; readonly cause: Cause }
 
 /**
- * Output: a message has received its sequence number. Monitors treat this as the send event.
+ * Output: a counter of this ring has reached `renewAt`, so the node forms a new one.
  * (spec/totem/evs/messages.mu:59)
+ */
+export type RingExhausted = Rec & { readonly kind: 'RingExhausted'; readonly ring: Ring }
+
+/**
+ * Output: a message has received its sequence number. Monitors treat this as the send event.
+ * (spec/totem/evs/messages.mu:61)
  */
 export type Sequenced = Rec & { readonly kind: 'Sequenced'; readonly of: Mcasted }
 
@@ -244,6 +250,13 @@ export const GatherEnteredShape: RecordShape = {
   fields: [{ name: 'cause', shape: CauseShape }],
 }
 
+export const RingExhaustedShape: RecordShape = {
+  kind: 'record',
+  name: 'RingExhausted',
+  tag: true,
+  fields: [{ name: 'ring', shape: RingShape }],
+}
+
 export const SequencedShape: RecordShape = {
   kind: 'record',
   name: 'Sequenced',
@@ -251,7 +264,7 @@ export const SequencedShape: RecordShape = {
   fields: [{ name: 'of', shape: McastedShape }],
 }
 
-/** Returns the member that follows `n` on the ring. (spec/totem/evs/messages.mu:62) */
+/** Returns the member that follows `n` on the ring. (spec/totem/evs/messages.mu:64) */
 export function ringSuccessor(ring: List<NodeId>, n: NodeId): NodeId {
-  return first(new List<NodeId>(ring.items.filter(m => m > n))) ?? itemAt(ring, 0, '62:93')
+  return first(new List<NodeId>(ring.items.filter(m => m > n))) ?? itemAt(ring, 0, '64:93')
 }

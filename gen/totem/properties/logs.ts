@@ -933,7 +933,7 @@ export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'totem/properties/logs',
-  hash: 'e884a017c64e37daf505044cf3c05c25ee6232e1acae0cc978c8c21edfd4b7f7',
+  hash: '056d1ee5d029b6404c955710e24a495300ab0b6bf52a14c4cc3138897aaeef05',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -745,7 +745,7 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',
   module: 'totem/properties/wire',
-  hash: '5f0522fa8b7b4b3f40d842c69fe6efa86181e882efbe125051a61d59b7c8fb3f',
+  hash: '8337cafdc2603b8e50bb97d07530e672ff0456431a8fe84e6ccc32c9109bf5fa',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -55,6 +55,8 @@ type SavedToken as "Saved" = Nothing | Ringing(token: Token) | Forming(token: Co
 
 /// Output: the node has entered Gather. corosync logs the same event.
 signal GatherEntered(cause: Cause)
+/// Output: a counter of this ring has reached `renewAt`, so the node forms a new one.
+signal RingExhausted(ring: Ring)
 /// Output: a message has received its sequence number. Monitors treat this as the send event.
 signal Sequenced(of: SequencedMessage)
 

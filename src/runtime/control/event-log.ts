@@ -130,6 +130,7 @@ export function createEventLogger(
       `satellite ${(fields as { readonly satellite: NodeId }).satellite} is not adopted: a member of the ring has its nodeid`,
     OlderParent: fields =>
       `node ${(fields as { readonly node: NodeId }).node} runs an older Muster: it takes no satellites, and its clients do not see them`,
+    RingExhausted: () => 'renewing the ring, whose sequence numbers are nearly used up',
     GatherEntered: fields => `gathering: ${camelCaseToWords((fields as { cause: string }).cause)}`,
   }
 
