@@ -2,23 +2,25 @@ import { isElement } from '../../formats/cib/verbatim.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { exit, ToolError } from './exit.ts'
 
+type Predicate = (attributes: Element['attributes']) => boolean
+
 interface Step {
   readonly anyDepth: boolean
   readonly name: string
-  /** The attributes that the element must have. An undefined value matches any value. */
-  readonly tests: (readonly [name: string, value: string | undefined])[]
+  readonly predicates: Predicate[]
 }
 
 const maxLength = 1024
 
 /**
  * Returns the distinct elements that match a path such as `//a[@b='c' and @d]/e/..`. Queries run in the daemon and delay the token, so
- * only the subset of XPath that needs one pass over the tree is supported.
+ * only the subset of XPath that needs one pass over the tree is supported. Predicates test attributes with `=`, `!=`,
+ * `starts-with` and `contains`, combined by `and`, `or` and `not`.
  */
 export function select(root: Element, xpath: string): readonly Element[] {
   if (xpath.length > maxLength) throw new ToolError(exit.usage, `the XPath is longer than ${maxLength} characters`)
   const [, path = '', parentSteps = ''] = /^(.*?)((?:\/\.\.)*)$/s.exec(xpath) ?? []
-  const steps = stepsOf(path)
+  const steps = stepsOf(scannerOf(path))
   const found = new Set<Element>()
   const lineage: Element[] = []
   function visit(element: Element, open: ReadonlySet<number>): void {
@@ -39,38 +41,76 @@ export function select(root: Element, xpath: string): readonly Element[] {
 }
 
 function matches({ name, attributes }: Element, step: Step): boolean {
-  return (
-    (step.name === '*' || step.name === name) &&
-    step.tests.every(
-      ([key, value]) => Object.hasOwn(attributes, key) && (value === undefined || attributes[key] === value),
-    )
-  )
+  return (step.name === '*' || step.name === name) && step.predicates.every(holds => holds(attributes))
 }
 
-function stepsOf(xpath: string): readonly Step[] {
-  let at = 0
-  const take = (pattern: RegExp): RegExpExecArray | null => {
-    const match = pattern.exec(xpath.slice(at))
-    at += match?.[0].length ?? 0
+/** Consumes the text of a path, and the spaces after each token. */
+interface Scanner {
+  readonly take: (pattern: RegExp) => RegExpExecArray | null
+  readonly expect: (pattern: RegExp, what: string) => RegExpExecArray
+}
+
+function scannerOf(xpath: string): Scanner {
+  let rest = xpath
+  function take(pattern: RegExp): RegExpExecArray | null {
+    const match = pattern.exec(rest)
+    if (match) rest = rest.slice(match[0].length).trimStart()
     return match
   }
-  const expect = (pattern: RegExp, what: string): RegExpExecArray => {
+  function expect(pattern: RegExp, what: string): RegExpExecArray {
     const match = take(pattern)
-    if (!match) throw new ToolError(exit.unimplemented, `unsupported XPath: expected ${what} at column ${at + 1}`)
-    return match
+    if (match) return match
+    const column = xpath.length - rest.length + 1
+    throw new ToolError(exit.unimplemented, `unsupported XPath: expected ${what} at column ${column}`)
   }
+  return { take, expect }
+}
+
+function stepsOf(scanner: Scanner): readonly Step[] {
   const steps: Step[] = []
   do {
-    const [, slashes, name = ''] = expect(/^(\/descendant::|\/\/?)(\*|\w[\w.-]*)/, '/NAME or //NAME')
-    const step: Step = { anyDepth: slashes !== '/', name, tests: [] }
-    while (take(/^\[/)) {
-      do {
-        const [, key = '', quoted] = expect(/^ *@([\w.-]+) *(?:= *('[^']*'|"[^"]*") *)?/, '@NAME')
-        step.tests.push([key, quoted?.slice(1, -1)])
-      } while (take(/^and/))
-      expect(/^]/, '"and" or "]"')
+    const [, slashes, name = ''] = scanner.expect(/^(\/descendant::|\/\/?)(\*|\w[\w.-]*)/, '/NAME or //NAME')
+    const step: Step = { anyDepth: slashes !== '/', name, predicates: [] }
+    while (scanner.take(/^\[/)) {
+      step.predicates.push(disjunction(scanner))
+      scanner.expect(/^]/, '"and", "or" or "]"')
     }
     steps.push(step)
-  } while (at < xpath.length)
+  } while (!scanner.take(/^$/))
   return steps
+}
+
+function disjunction(scanner: Scanner): Predicate {
+  const alternatives: Predicate[][] = []
+  do {
+    const terms = [term(scanner)]
+    while (scanner.take(/^and\b/)) terms.push(term(scanner))
+    alternatives.push(terms)
+  } while (scanner.take(/^or\b/))
+  return attributes => alternatives.some(terms => terms.every(holds => holds(attributes)))
+}
+
+/** A missing attribute makes both `=` and `!=` false, and is the empty string for a function (XPath 1.0, sections 3.4 and 4.2). */
+function term(scanner: Scanner): Predicate {
+  const { take, expect } = scanner
+  const literal = (): string => expect(/^('[^']*'|"[^"]*")/, 'a quoted text')[0].slice(1, -1)
+  const group = take(/^(not\s*)?\(/)
+  if (group) {
+    const inner = disjunction(scanner)
+    expect(/^\)/, '")"')
+    return group[1] ? attributes => !inner(attributes) : inner
+  }
+  const call = take(/^(starts-with|contains)\s*\(/)
+  const [, key = ''] = expect(/^@([\w.-]+)/, '@NAME')
+  const has: Predicate = attributes => Object.hasOwn(attributes, key)
+  if (call) {
+    expect(/^,/, '","')
+    const [part, method] = [literal(), call[1] === 'contains' ? 'includes' : 'startsWith'] as const
+    expect(/^\)/, '")"')
+    return attributes => (has(attributes) ? (attributes[key] as string) : '')[method](part)
+  }
+  const operator = take(/^!?=/)?.[0]
+  if (operator === undefined) return has
+  const value = literal()
+  return attributes => has(attributes) && (attributes[key] === value) === (operator === '=')
 }

@@ -2,6 +2,7 @@ import { findFenceAgent } from './fence-agent.ts'
 import { findOcf } from './ocf.ts'
 import type { Operation } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
+import { findLsb } from './services.ts'
 import { shippedAgent } from './shipped.ts'
 
 export type Agent = Pick<Operation, 'standard' | 'provider' | 'type'>
@@ -11,6 +12,6 @@ export function whyMissing({ standard, provider, type }: Agent, paths: AgentPath
   if (shippedAgent(standard, provider, type)) return undefined
   const why = (found: object): string | undefined => ('why' in found ? String(found.why) : undefined)
   if (standard === 'ocf') return why(findOcf(provider, type, paths))
-  if (standard === 'lsb') return why(paths.find([paths.initFolder], type))
+  if (standard === 'lsb') return why(findLsb(type, paths))
   return standard === 'stonith' ? why(findFenceAgent(type, paths)) : undefined
 }

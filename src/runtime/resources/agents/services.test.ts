@@ -78,6 +78,18 @@ test.each([
     expect(await executor.run(operation(task, { standard, provider: '', type: 'web' }))).toEqual({ status: 0, code })
 })
 
+test.each(['lsb', 'service'])('%s runs a script by its absolute path, and by no relative one', async standard => {
+  const { executor, folder, script } = bench()
+  script('opt/web', 'exit 3')
+  script('init.d/web', 'exit 0')
+  script('opt/db', 'exit 0')
+  const code = async (type: string) => (await executor.run(operation('monitor', { standard, provider: '', type }))).code
+  expect(await Promise.all([`${folder}/opt/web`, `${folder}/opt/db`, `${folder}/web`, '../opt/web'].map(code))).toEqual(
+    [7, 0, 5, 5],
+  )
+  expect(executor.whyMissing?.({ standard, provider: '', type: `${folder}/opt/db` })).toBeUndefined()
+})
+
 test('a service without an init script is a unit of systemd', async () => {
   const { executor, calls } = systemd()
   expect((await executor.run(operation('start', { ...unit, standard: 'service' }))).code).toBe(0)
