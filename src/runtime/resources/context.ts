@@ -25,5 +25,10 @@ export const seconds = (clock: Clock): number => Math.floor(clock.wall() / 1000)
 /** The wall-clock time, with the offset of this machine's time zone. */
 export function localTime(clock: Clock): LocalTime {
   const utc = seconds(clock)
-  return rec({ utc, offset: 0 - Math.round(60 * new Date(utc * 1000).getTimezoneOffset()) })
+  return rec({ utc, offset: offsetAt(utc) })
+}
+
+/** The seconds by which this machine's time zone is ahead of UTC at that time. */
+export function offsetAt(utc: number): number {
+  return 0 - Math.round(60 * new Date(utc * 1000).getTimezoneOffset())
 }

@@ -38,6 +38,7 @@ import { revisionLog } from './revisions.ts'
 import { sbdNodes } from './sbd-nodes.ts'
 import { siteRequests } from './site-requests.ts'
 import { storageChecks } from './storage.ts'
+import { timeZoneLog } from './time-zone.ts'
 import { guarded } from './unsupported.ts'
 import { versionLog } from './versions.ts'
 
@@ -154,6 +155,7 @@ export function createResources(options: ResourcesOptions): Resources {
       fencing(context, sbd.agreed),
       manual,
       actions,
+      timeZoneLog(controller, log),
       versionLog(context),
       introductionLog(node, state, log),
       nodelistLog(text => log('nodelist', text)),

@@ -158,7 +158,7 @@ test('the notes explain why the cluster does nothing', () => {
   const notes = (text: string, first = here) => {
     const { cib: read } = clusterIn(text)
     const nodes = read.nodes.items.map((one, i) => (i === 0 ? first : here)(one))
-    return statusOf(nodes, read).notes
+    return statusOf(nodes, { ...read, quorate: true }).notes
   }
   const device = '<primitive id="power" class="stonith" type="fence_test"/>'
   const option = (name: string, value: string) =>
@@ -173,7 +173,10 @@ test('the notes explain why the cluster does nothing', () => {
   expect(notes(cib(trial('web')))).toEqual([expect.stringMatching(/^Nothing starts: .* no fence device/)])
   expect(notes(cib(device), lost)).toEqual([expect.stringMatching(/^Resources are recovered after alpha/)])
   expect(notes(cib(device), unseen => unseen)).toEqual([expect.stringMatching(/^Resources are recovered after alpha/)])
-  const both = statusOf(clusterIn(cib(device)).cib.nodes.items.map(lost), clusterIn(cib(device)).cib).notes
+  const both = statusOf(clusterIn(cib(device)).cib.nodes.items.map(lost), {
+    ...clusterIn(cib(device)).cib,
+    quorate: true,
+  }).notes
   expect(both).toContainEqual(expect.stringMatching(/^Resources are recovered after alpha, .* have been fenced/))
   expect(notes(cib(device), asFenced)).toEqual([])
   expect(notes(option('stonith-enabled', 'false'), lost)).toEqual([])
@@ -226,4 +229,10 @@ test('a note names a member that has rejoined during its fencing', () => {
   expect(status.notes.join()).toContain(
     'beta has rejoined while it is being fenced. The fence device may still reset it',
   )
+})
+
+test('without quorum, the status promises no fencing', () => {
+  const { cib: fencing } = clusterIn(cib('<primitive id="power" class="stonith" type="fence_test"/>'))
+  const notes = (quorate: boolean) => statusOf([asOnline(alpha, emptyHistory), beta], { ...fencing, quorate }).notes
+  expect([notes(true), notes(false)]).toEqual([['Resources are recovered after beta has been fenced'], []])
 })

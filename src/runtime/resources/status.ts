@@ -20,7 +20,7 @@ import { heldByRestart } from '../../policy/edits/roles.ts'
 import { unameOf } from '../../policy/edits/tree.ts'
 import { textsOf } from '../../policy/parameters.ts'
 import { healthOf } from '../../policy/simulation/node-list.ts'
-import { quorumReport } from '../groups/quorum-info.ts'
+import { quorumInfo, quorumReport } from '../groups/quorum-info.ts'
 import { ringName } from '../ring/ring-name.ts'
 import { attributesOf, type TransientAttribute } from './attributes.ts'
 import { nameIn } from './cluster.ts'
@@ -29,6 +29,7 @@ import { namingNotes, wantedCibNotes } from './introductions.ts'
 import { machineState } from './machines.ts'
 import { withNodesOf } from './node-names.ts'
 import { obstacleText } from './nodelist.ts'
+import { quorumNotes } from './quorum-notes.ts'
 import { abridgedList } from './remote/dispatch.ts'
 import { awaitedSatellites, satelliteNotes } from './remote/nodes.ts'
 import { conflictText } from './revisions.ts'
@@ -36,6 +37,7 @@ import { lockNotes } from './shutdown-locks.ts'
 import { inStandbyOnFail, type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { fullDiskNotes } from './storage.ts'
 import { storageNotes } from './storage-notes.ts'
+import { timeZoneNotes } from './time-zone.ts'
 import { unsupportedNotes } from './unsupported.ts'
 import { upgradeNotes, versionNotes } from './versions.ts'
 import { watchdogNotes } from './watchdog/notes.ts'
@@ -105,6 +107,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
     const health = healthOf(scheduled, at)
     return health ? { health } : {}
   }
+  const absent = replica.cluster.hosts.keys.filter(id => !members.has(id) && !remote.has(nameOf(id))).map(nameOf)
   const failStandby = inStandbyOnFail(cib)
   const revision = replicator?.loaded.at(0)?.lineage.at(0)
   return {
@@ -154,6 +157,8 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
       ...restartNotes(replica.cluster),
       ...lockNotes(controller),
       ...storageNotes(controller),
+      ...timeZoneNotes(controller),
+      ...(phase === 'Acting' && lacksQuorum(cib) ? quorumNotes(quorumInfo(node, state), absent) : []),
       ...watchdogNotes(node, state),
       ...satelliteNotes(node, state, replica.cluster),
       ...(phase === 'Waiting' && (versions.length > 0 || nodes.every(one => one.peer === null))
@@ -207,6 +212,10 @@ function fencingFailure({ name, action }: Request): string {
   return `Fencing of ${name} failed on every member, and is being retried; their logs have the reason. If you have made sure that it is off: muster fence confirm ${shellWord(name)}`
 }
 
+function lacksQuorum(cib: Cib): boolean {
+  return !cib.quorate && optionsOf(cib).noQuorumPolicy !== 'Ignore'
+}
+
 /** `startingUp` means that the cluster has just started, and is waiting for all its nodes. */
 function notesOn(cib: Cib, hosts: readonly Host[], startingUp: boolean): string[] {
   const { fencing, devices, maintenance, stopAll } = optionsOf(cib)
@@ -217,7 +226,7 @@ function notesOn(cib: Cib, hosts: readonly Host[], startingUp: boolean): string[
     ...(fencing && !devices
       ? ['Nothing starts: fencing is enabled, and there is no fence device. Configure one, or stonith-enabled=false']
       : []),
-    ...(fencing && devices && lost.length > 0 && !startingUp
+    ...(fencing && devices && lost.length > 0 && !startingUp && !lacksQuorum(cib)
       ? [`Resources are recovered after ${abridgedList(lost)} ${lost.length > 1 ? 'have' : 'has'} been fenced`]
       : []),
     ...(maintenance ? ['Nothing is started or stopped: maintenance-mode is on'] : []),
