@@ -23,6 +23,8 @@ export type { TotemConf } from './totem-options.ts'
 export interface CorosyncConf {
   readonly file: string
   readonly totem: TotemConf
+  /** The address families that `ip_version` allows, the preferred one first. */
+  readonly families: readonly (4 | 6)[]
   /** Present if the transport is knet. */
   readonly knet?: KnetConf
   /** In the order of the file; at least one. Ids are unique; addresses need not be. */
@@ -91,6 +93,7 @@ function interpret(root: ConfSection, file: string, reader: Reader, report: Repo
   return {
     file,
     totem: conf,
+    families,
     ...(transport === 'knet' && { knet: readKnet(totem, listed) }),
     nodes,
     ...(dynamic && { dynamic }),

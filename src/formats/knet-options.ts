@@ -19,8 +19,6 @@ export interface KnetConf {
   readonly pmtudInterval: number
   /** `knet_mtu`: the largest IP packet. */
   readonly mtu: number | undefined
-  /** The address family that `ip_version` prefers for host names, if the file sets it. */
-  readonly family: 4 | 6 | undefined
 }
 
 export interface LinkConf {
@@ -50,7 +48,6 @@ export function readKnet(totem: Totem, nodes: readonly ListedNode[]): KnetConf {
     },
     pmtudInterval: 1000 * (o.count('knet_pmtud_interval') ?? 30),
     mtu: o.count('knet_mtu'),
-    family: o.given('ip_version') ? totem.families[0] : undefined,
   }
 }
 

@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs'
-import { hostname } from 'node:os'
 import path from 'node:path'
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
@@ -24,10 +23,11 @@ import { withKey } from '../../runtime/satellites/listing.ts'
 import { parentConfig } from '../../runtime/satellites/parent-service.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../specs/stacks.ts'
-import { exitCodeOf, type Log, localNodeOf, logger, untilEnded } from '../shared/daemon.ts'
+import { exitCodeOf, type Log, logger, untilEnded } from '../shared/daemon.ts'
 import { loadCib } from '../shared/load-cib.ts'
 import { protectFromLoad } from '../shared/real-time.ts'
 import { withDefaults } from './installed.ts'
+import { findLocalNode } from './local-node.ts'
 import type { NodeOptions } from './options.ts'
 import { sharedName } from './refusals.ts'
 import { listedMembers, loaded, type Running, reloadableConfiguration } from './reread.ts'
@@ -64,8 +64,9 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   const unused = conf ? ignoredOptions(conf, options.corosyncIpc ? 'served' : 'run') : []
   process.stderr.write(renderDiagnostics([...diagnostics, ...unused], options.config, text))
   if (!conf) return misuse
-  const addresses = await resolveAddresses(conf.nodes, usableKnet(conf)?.family)
-  const self = options.id ?? localNodeOf(addresses) ?? namedAsHost(conf)
+  const addresses = await resolveAddresses(conf.nodes, conf.families).catch((error: Error) => error)
+  if (addresses instanceof Error) return fail(`${conf.file}: ${addresses.message}`, 1)
+  const self = options.id ?? (await findLocalNode(conf, addresses))
   if (self === undefined || !addresses.has(self)) return fail(noSuchNode(conf, options), misuse)
   const views = viewGroup(options, conf)
   if (views && 'wrong' in views) return fail(views.wrong, misuse)
@@ -173,13 +174,6 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       exitCodeOf(error),
     )
   }
-}
-
-/** Finds the local node by host name. A node may boot with its cable unplugged, and then its address is not listed. */
-function namedAsHost({ nodes }: CorosyncConf): number | undefined {
-  const short = (name = '') => name.toLowerCase().split('.')[0]
-  const named = nodes.filter(node => short(node.name) === short(hostname()))
-  return named.length === 1 ? named[0]?.id : undefined
 }
 
 function promisesOf({ promises }: NodeOptions): Promises {

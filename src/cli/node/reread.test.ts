@@ -25,7 +25,11 @@ async function reread(before: string, after: string, running: Partial<Running> =
   const logged: string[] = []
   const log = (_: string, text: string) => void logged.push(text)
   const conf = readCorosyncConf(before, file, 'Muster').conf as CorosyncConf
-  const first = loaded({ conf, text: before }, await resolveAddresses(conf.nodes), await wireOf(conf, undefined, log))
+  const first = loaded(
+    { conf, text: before },
+    await resolveAddresses(conf.nodes, conf.families),
+    await wireOf(conf, undefined, log),
+  )
   writeFileSync(file, after)
   const options = { first, self: 1, resources: false, watchdog: false, objection: () => undefined, log, ...running }
   const read = await reloadableConfiguration(options).reread(first, from === 'text' ? after : undefined)

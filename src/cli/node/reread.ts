@@ -87,7 +87,10 @@ async function reloadedWire(
 ): Promise<TransportConfig> {
   const bound = (link: number) => current.wire.knet?.links.find(one => one.link === link)
   const unused = current.source.conf.knet?.links.filter(({ link }) => !bound(link)).map(one => one.link) ?? []
-  const { keyfiles, knet } = await wireOf(conf, authkey, log, link => unused.includes(link))
+  const { keyfiles, knet } = await wireOf(conf, authkey, log, {
+    optional: link => unused.includes(link),
+    current: current.wire.knet,
+  })
   const links = knet?.links.map(one => ({ ...one, port: bound(one.link)?.port ?? one.port })) ?? []
   return { keyfiles, knet: knet && { ...knet, links } }
 }
@@ -105,7 +108,7 @@ async function addressesOf(
     const unchanged = source.conf.nodes.some(one => one.id === id && one.address === address)
     return { id, address: (unchanged && nodes.addresses.get(id)) || address }
   })
-  return resolveAddresses(known, current.wire.knet?.family)
+  return resolveAddresses(known, conf.families)
 }
 
 /** The options of votequorum(5) that can change at run time. `timeout` and `sync_timeout` belong to the quorum device. */

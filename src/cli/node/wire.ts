@@ -3,14 +3,14 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { MIN_KEY } from '../../formats/knet/crypto.ts'
 import { readKeyFile } from '../../os/trust.ts'
 import type { TransportConfig } from '../../runtime/control/reload.ts'
-import { type Log, resolveKnet, usableKnet } from '../../runtime/ring/knet/settings.ts'
+import { familyOf, type KnetSettings, type Log, resolveKnet, usableKnet } from '../../runtime/ring/knet/settings.ts'
 
 /** Resolves the transport and its keys. Their precedence is `--authkey`, `keyfile`, `key`, and the default key file. */
 export async function wireOf(
   conf: CorosyncConf,
   authkey: readonly string[] | undefined,
   log: Log,
-  optional?: (link: number) => boolean,
+  reload?: { readonly optional: (link: number) => boolean; readonly current: KnetSettings | undefined },
 ): Promise<TransportConfig> {
   const { encrypted, keyfile } = conf.totem
   const knet = usableKnet(conf)
@@ -27,5 +27,13 @@ export async function wireOf(
     throw new Error(
       `the ring's key ${missing} does not exist: copy it from another node, or name its file with totem.keyfile or --authkey`,
     )
-  return { keyfiles: encrypted ? files : undefined, knet: knet && (await resolveKnet({ ...knet, key }, log, optional)) }
+  /** A link that is in use keeps the family of its socket. */
+  function familiesOf(link: number): CorosyncConf['families'] {
+    const [address] = reload?.current?.links.find(one => one.link === link)?.addresses.values() ?? []
+    return address === undefined ? conf.families : [familyOf(address)]
+  }
+  return {
+    keyfiles: encrypted ? files : undefined,
+    knet: knet && (await resolveKnet({ ...knet, key }, familiesOf, log, reload?.optional)),
+  }
 }

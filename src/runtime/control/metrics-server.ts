@@ -106,13 +106,17 @@ export async function openMetrics(
   await once(server.listen({ host: address, port, exclusive: true }), 'listening')
   server.on('error', () => undefined)
   return {
-    url: `http://${isIPv6(address) ? `[${address}]` : address}:${(server.address() as AddressInfo).port}/metrics`,
+    url: metricsUrl({ address, port: (server.address() as AddressInfo).port }),
     close: () =>
       new Promise(done => {
         server.close(() => done())
         for (const socket of [...sockets.keys()]) drop(socket)
       }),
   }
+}
+
+export function metricsUrl({ address, port }: Listen): string {
+  return `http://${isIPv6(address) ? `[${address}]` : address}:${port}/metrics`
 }
 
 /** All connections share the bytes. */

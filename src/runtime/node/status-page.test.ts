@@ -37,3 +37,9 @@ test('recent events are bounded, and leave out what agents print', () => {
   expect([logged, events().length, events()[0]?.text.length]).toEqual([152, 100, 500])
   expect(JSON.stringify(events())).not.toMatch(/output|hunter2/)
 })
+
+test('the log keeps its severities', () => {
+  const lines: unknown[] = []
+  recentEvents((...line) => lines.push(line), realClock).log('fencing', 'failed', 'error')
+  expect(lines).toEqual([['fencing', 'failed', 'error']])
+})

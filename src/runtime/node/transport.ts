@@ -64,7 +64,7 @@ export async function openTransport(
   if (knet) {
     const onUdpu = (any: boolean) => host()?.configure('Totempg', { netmtu: knet.packets[any ? 'udpu' : 'knet'] })
     transport = await system.openKnet({ ...udpu, onUdpu, settings: knet.settings, keys: keys ?? [], log })
-  } else transport = await system.openUdp(udpu)
+  } else transport = await system.openUdp({ ...udpu, urgent: true, waiting: { clock: system.clock, log } })
   return transport
 }
 

@@ -3,15 +3,43 @@ import { isIP } from 'node:net'
 import type { NodeId } from '../../core/machine.ts'
 import { canonicalAddress } from '../../formats/addresses.ts'
 
-/** Resolves the host names of a nodelist. It takes the first address of the `preferred` family, or else the first address. */
+interface Listed {
+  readonly id: NodeId
+  readonly address: string
+}
+
+type Resolver = (name: string, options: { all: true }) => Promise<readonly { readonly address: string }[]>
+
+/** The address families that may be used, the preferred one first. */
+export type Families = readonly (4 | 6)[]
+
+/**
+ * Resolves the host names of one link. A socket has one family, so it takes the first in which every node has an address. Rejects with a
+ * message that names the node.
+ */
 export async function resolveAddresses(
-  nodes: readonly { readonly id: NodeId; readonly address: string }[],
-  preferred?: 4 | 6,
+  nodes: readonly Listed[],
+  families: Families,
+  resolver: Resolver = lookup,
 ): Promise<Map<NodeId, string>> {
-  const resolved = nodes.map(async ({ id, address }) => {
-    const all = isIP(address) ? [] : await lookup(address, { all: true })
-    const found = all.find(one => one.family === preferred) ?? all[0]
-    return [id, canonicalAddress(found?.address ?? address)] as const
-  })
-  return new Map(await Promise.all(resolved))
+  if (nodes.every(one => isIP(one.address))) return new Map(nodes.map(one => [one.id, canonicalAddress(one.address)]))
+  const answers = await Promise.all(nodes.map(one => addressesOf(one, resolver)))
+  const obstacles: string[] = []
+  for (const family of families) {
+    const chosen = answers.map(all => all.find(one => isIP(one) === family))
+    const lacking = nodes[chosen.indexOf(undefined)]
+    if (!lacking) return new Map(nodes.map(({ id }, i) => [id, canonicalAddress(chosen[i] as string)]))
+    obstacles.push(`node ${lacking.id} (${lacking.address}) has no IPv${family} address`)
+  }
+  throw new Error(`${obstacles.join(', and ')}; all nodes need one family that ip_version allows`)
+}
+
+async function addressesOf({ id, address }: Listed, resolver: Resolver): Promise<readonly string[]> {
+  if (isIP(address)) return [address]
+  try {
+    return (await resolver(address, { all: true })).map(one => one.address)
+  } catch (cause) {
+    const { code } = cause as NodeJS.ErrnoException
+    throw new Error(`the name ${address} of node ${id} does not resolve (${code})`, { cause })
+  }
 }

@@ -92,10 +92,17 @@ export function endpoint(
   return { socket, datagrams, addresses, owners: new Map([...addresses].map(([node, address]) => [address, node])) }
 }
 
+interface Binding {
+  readonly port: number
+  readonly addresses: Endpoint['addresses']
+  /** Whether its datagrams should overtake bulk traffic. */
+  readonly urgent?: boolean
+}
+
 /** Rejects if the address is not local or the port is in use. `buffers` is the requested socket buffer size, in bytes. */
 export async function bindEndpoint(
   self: NodeId,
-  { port, addresses }: { readonly port: number; readonly addresses: Endpoint['addresses'] },
+  { port, addresses, urgent }: Binding,
   buffers: number,
 ): Promise<Endpoint> {
   const address = addresses.get(self)
@@ -108,6 +115,7 @@ export async function bindEndpoint(
   const socket = createSocket({ type: `udp${family}`, lookup })
   await bind(socket, port, address)
   growBuffers(socket, buffers)
+  if (urgent) prioritise(socket, family)
   return endpoint(
     { socket, datagrams: mmsg ? batchedDatagrams(socket, port, mmsg) : plainDatagrams(socket, port) },
     addresses,
@@ -128,12 +136,32 @@ function bind(socket: Socket, port: number, address: string): Promise<void> {
   })
 }
 
+/** The level and the number of each socket option, on Linux. */
+const socketOptions = {
+  IP_TOS: [0, 1],
+  IPV6_TCLASS: [41, 67],
+  SO_PRIORITY: [1, 12],
+  SO_SNDBUFFORCE: [1, 32],
+  SO_RCVBUFFORCE: [1, 33],
+} as const
+
+/** Does nothing without koffi, or if the kernel refuses. */
+function setOption(socket: Socket, option: keyof typeof socketOptions, value: number): void {
+  const [fd, setsockopt] = [descriptorOf(socket), libcFunction('int setsockopt(int, int, int, void *, unsigned int)')]
+  if (fd !== undefined) setsockopt?.(fd, ...socketOptions[option], Int32Array.of(value), 4)
+}
+
+/** Marks the datagrams as libknet does. The priority comes last, because IP_TOS overwrites it. */
+function prioritise(socket: Socket, family: 4 | 6): void {
+  const [IPTOS_LOWDELAY, TC_PRIO_INTERACTIVE] = [0x10, 6]
+  setOption(socket, family === 4 ? 'IP_TOS' : 'IPV6_TCLASS', IPTOS_LOWDELAY)
+  setOption(socket, 'SO_PRIORITY', TC_PRIO_INTERACTIVE)
+}
+
 /** Exceeds `net.core.rmem_max` and `wmem_max`, as corosync does. It has no effect without CAP_NET_ADMIN. */
 function forceBuffers(socket: Socket, bytes: number): void {
-  const [SOL_SOCKET, SO_SNDBUFFORCE, SO_RCVBUFFORCE] = [1, 32, 33]
-  const [fd, setsockopt] = [descriptorOf(socket), libcFunction('int setsockopt(int, int, int, void *, unsigned int)')]
-  if (fd === undefined) return
-  for (const option of [SO_RCVBUFFORCE, SO_SNDBUFFORCE]) setsockopt?.(fd, SOL_SOCKET, option, Int32Array.of(bytes), 4)
+  setOption(socket, 'SO_RCVBUFFORCE', bytes)
+  setOption(socket, 'SO_SNDBUFFORCE', bytes)
 }
 
 /** Large buffers absorb a burst of join messages. The kernel may grant less than is requested, or refuse. */

@@ -8,6 +8,7 @@ import type { Authkey } from './authkey.ts'
 import type { Codec } from './codec.ts'
 import type { Envelope, EnvelopeOptions } from './envelope.ts'
 import type { KnetSettings } from './knet/settings.ts'
+import { isMissingAddress, lateEndpoint, type Waiting } from './late-address.ts'
 import { bindEndpoint, createOutlet, type Endpoint, endpoint, type Outlet, type Traffic } from './sockets.ts'
 
 export interface UdpOptions {
@@ -22,6 +23,10 @@ export interface UdpOptions {
   readonly envelope?: (greet: EnvelopeOptions['greet']) => Envelope
   /** Defers the node's messages to itself; `setImmediate` without it. */
   readonly soon?: (run: () => void) => void
+  /** Whether the datagrams should overtake bulk traffic. */
+  readonly urgent?: boolean
+  /** With it, the transport opens although the machine lacks its address, and waits for that. */
+  readonly waiting?: Pick<Waiting, 'clock' | 'log'>
   /** Is told what became of each datagram. */
   readonly watch?: (source: string, arrival: Arrival) => void
   /** Never called while `send` runs. */
@@ -54,9 +59,14 @@ export interface Relinking {
   readonly abandon: () => Promise<void>
 }
 
-/** Opens a udpu transport on this node's address and port. Rejects if the address is not local or the port is in use. */
+/** Opens a udpu transport on this node's address and port. Rejects if the port is in use, or without `waiting` if the address is not local. */
 export async function openUdp(options: UdpOptions): Promise<Transport> {
-  const bound = await bindEndpoint(options.self, options, 2 ** 20)
+  const { self, addresses, waiting } = options
+  const bind = (): Promise<Endpoint> => bindEndpoint(self, options, 2 ** 20)
+  const bound = await bind().catch(error => {
+    if (!waiting || !isMissingAddress(error)) throw error
+    return lateEndpoint(bind, addresses, { ...waiting, what: 'link 0', address: addresses.get(self) })
+  })
   const udpu = udpuOver(bound, createOutlet(), options)
   bound.datagrams.listen((bytes, source) => udpu.arrive(udpu.accept(bytes, source), source))
   bound.socket?.on('error', () => udpu.counters.count('socket error'))

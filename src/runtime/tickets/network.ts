@@ -69,7 +69,7 @@ async function overTls(options: UdpOptions, tls: TlsSettings, daemon: Assembly):
     self,
     addresses,
     receive: (from, channel, bytes) => receivers[channel]?.(from, bytes),
-    log: text => daemon.log('tls', text),
+    log: (text, severity) => daemon.log('tls', text, severity),
   })
   const datagrams: Datagrams = {
     send: (bytes, address, left) => {

@@ -56,9 +56,11 @@ async function resolve(id: NodeId, text: string, defaultPort: number): Promise<A
   if (address === undefined) throw new SetupError(`node ${id}: expected host or host:port, found "${text}"`)
   if (!Number.isInteger(port) || port < 1 || port > 65_535) throw new SetupError(`node ${id}: invalid port ${port}`)
   try {
-    return { host: (await resolveAddresses([{ id, address }], 4)).get(id) as string, port }
+    return { host: (await resolveAddresses([{ id, address }], [4, 6])).get(id) as string, port }
   } catch (error) {
-    throw new SetupError(`node ${id}: ${address} cannot be resolved: ${messageOf(error)}`, { cause: error })
+    throw new SetupError(`node ${id}: ${address} cannot be resolved: ${messageOf((error as Error).cause ?? error)}`, {
+      cause: error,
+    })
   }
 }
 

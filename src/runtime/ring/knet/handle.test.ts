@@ -28,7 +28,7 @@ function settingsOf(crypto: Crypto, mode: KnetSettings['mode']): KnetSettings {
     addresses: new Map([1, 2].map(node => [node, `10.0.${link}.${node}`])),
   }))
   const compression = { model: 'none', threshold: 100 } as const
-  return { mode, links, crypto, compression, pmtudInterval: 30_000, mtu: 1500, key: undefined, family: undefined }
+  return { mode, links, crypto, compression, pmtudInterval: 30_000, mtu: 1500, key: undefined }
 }
 
 /** Nodes 1 and 2 on a simulated clock, with both links up. Link 1 has the higher priority. */

@@ -6,7 +6,7 @@ import { mapOf, rec, type Value } from '../../../core/value.ts'
 import type { CorosyncConf } from '../../../formats/corosync-conf.ts'
 import type { KnetConf, LinkConf } from '../../../formats/knet-options.ts'
 import type { Log } from '../../host/log.ts'
-import { resolveAddresses } from '../resolve.ts'
+import { type Families, resolveAddresses } from '../resolve.ts'
 
 /** `KnetConf`, with host names looked up. */
 export interface KnetSettings extends Omit<KnetConf, 'links'> {
@@ -54,14 +54,19 @@ export async function forEachLink<Link extends { readonly link: number }, Made>(
 }
 
 /** Resolves the host names of each link. SCTP links are left out: the check of the configuration warns about them (CF019). */
-export async function resolveKnet(knet: KnetConf, log: Log, optional = optionalLinks(knet)): Promise<KnetSettings> {
+export async function resolveKnet(
+  knet: KnetConf,
+  familiesOf: (link: number) => Families,
+  log: Log,
+  optional = optionalLinks(knet),
+): Promise<KnetSettings> {
   const links = await forEachLink(
     knet.links.filter(one => !one.sctp),
     optional,
     log,
     async one => ({
       ...one,
-      addresses: await resolveAddresses(one.addresses, knet.family),
+      addresses: await resolveAddresses(one.addresses, familiesOf(one.link)),
     }),
   )
   return { ...knet, links }

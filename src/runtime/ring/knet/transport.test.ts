@@ -24,7 +24,6 @@ function settingsOf(nodes: number[], hash: 'none' | 'sha1' = 'none'): KnetSettin
     pmtudInterval: 30_000,
     mtu: undefined,
     key: undefined,
-    family: undefined,
     links: [0, 1].map(link => ({ link, port, sctp: false, priority: 1, ...timers, addresses: on(link, nodes) })),
   }
 }

@@ -34,13 +34,21 @@ const realClock: Clock = {
 }
 const realSystem: KnetSystem = { bind: bindEndpoint, clock: realClock }
 
-/** Binds one socket for each link, and carries Totem over knet. Rejects if the first link cannot be bound. */
+/** Binds one socket for each link, and carries Totem over knet. A link waits for its address. Rejects if the first port is in use. */
 export async function openKnet(options: KnetOptions): Promise<Transport> {
   const { self, settings, log, system = realSystem } = options
-  return connect(await bindLinks(system.bind, self, settings.links, optionalLinks(settings), log), options)
+  let transport: KnetTransport | undefined
+  const rules = { optional: optionalLinks(settings), waits: () => true, onLate: () => transport?.rereadMtus() }
+  transport = connect(await bindLinks(settings.links, { ...system, self, log, ...rules }), options)
+  return transport
 }
 
-function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
+interface KnetTransport extends Transport {
+  /** The interface of a link, and so its MTU, is known only once it has the link's address. */
+  readonly rereadMtus: () => void
+}
+
+function connect(endpoints: LinkEndpoints, options: KnetOptions): KnetTransport {
   const { self, codec, log, system = realSystem } = options
   let { settings, addresses: nodes } = options
   let { crypto } = settings
@@ -114,6 +122,10 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
     handle.relink(bound(), nodes.keys())
   }
 
+  function rereadMtus(): void {
+    if (open) handle.relink(bound(), nodes.keys())
+  }
+
   function listen([link, { socket, datagrams }]: readonly [number, Endpoint]): void {
     datagrams.listen((datagram, source) => open && arrive(accept(link, datagram, source), source))
     socket?.on('error', () => count('socket error'))
@@ -123,7 +135,7 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
   async function prepare(next: KnetSettings): Promise<Relinking> {
     const missing = next.links.filter(one => !endpoints.has(one.link))
     const known = (link: number) => missing.length < next.links.length && settings.links.some(one => one.link === link)
-    const added = await bindLinks(system.bind, self, missing, known, log)
+    const added = await bindLinks(missing, { ...system, self, log, optional: known, waits: known, onLate: rereadMtus })
     const abandon = () => closeLinks(added)
     return { abandon, commit: () => (open ? relink(next, added) : void abandon()) }
   }
@@ -146,6 +158,7 @@ function connect(endpoints: LinkEndpoints, options: KnetOptions): Transport {
     ...outlet.traffic,
     send: (to, message) => multicast([to], message),
     readdress,
+    rereadMtus,
     rekey: (keys, now = settings) => {
       crypto = now.crypto
       udpu.rekey(keys)

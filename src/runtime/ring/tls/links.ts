@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../core/machine.ts'
+import type { Severity } from '../../host/log.ts'
 
 /** On the wire a channel is its index. */
 export const channels = ['ticket', 'configuration'] as const
@@ -23,7 +24,7 @@ export interface LinkOptions extends TlsSettings {
   readonly addresses: ReadonlyMap<NodeId, string>
   /** `from` is authenticated. */
   readonly receive: (from: NodeId, channel: Channel, bytes: Uint8Array) => void
-  readonly log: (text: string) => void
+  readonly log: (text: string, severity?: Severity) => void
 }
 
 /** Messages between members. They may be lost, delayed or reordered, but not read, forged or replayed by others. */

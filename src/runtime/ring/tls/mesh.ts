@@ -44,7 +44,7 @@ class Mesh implements Links {
   constructor(options: LinkOptions, clock: Clock) {
     this.#options = options
     this.#clock = clock
-    this.#warn = rateLimitedWarn(options.log, clock)
+    this.#warn = rateLimitedWarn(text => options.log(text, 'warning'), clock)
     this.#credentials = readCredentials(options)
     // `#admit` checks the certificate instead of Node, which would not report the reason for a refusal.
     const checks = {
@@ -102,7 +102,7 @@ class Mesh implements Links {
       this.#options.log(`reloaded ${read.file}, valid until ${read.certificate.validTo}`)
       return undefined
     } catch (error) {
-      this.#options.log(`keeping the old certificates: ${(error as Error).message}`)
+      this.#options.log(`keeping the old certificates: ${(error as Error).message}`, 'warning')
       return (error as Error).message
     }
   }
@@ -190,7 +190,8 @@ class Mesh implements Links {
     if (this.#closed) return
     if (process === undefined)
       this.#warn(`greeting ${member}`, `${this.#addressOf(member)} did not accept this member, see its log: ${cause}`)
-    else if (!this.connected(member)) this.#options.log(`disconnected from ${this.#addressOf(member)}: ${cause}`)
+    else if (!this.connected(member))
+      this.#options.log(`disconnected from ${this.#addressOf(member)}: ${cause}`, 'warning')
   }
 
   #beat(): void {
@@ -207,7 +208,7 @@ class Mesh implements Links {
     const text = stale ? `${stale}: other members refuse new connections` : `expires on ${certificate.validTo}`
     if (this.#lastExpiryWarning?.text === text && at - this.#lastExpiryWarning.at < hour) return
     this.#lastExpiryWarning = { text, at }
-    this.#options.log(`${file} ${text}; replace it and run muster reload`)
+    this.#options.log(`${file} ${text}; replace it and run muster reload`, stale ? 'error' : 'warning')
   }
 
   #track(socket: Socket): void {
