@@ -56,7 +56,7 @@ function addProgram(to: string): void {
 function addSystemFiles(root: string): void {
   const source = (name: string): string => readFileSync(path.join(packageRoot(), 'src/install', name), 'utf8')
   write(path.join(root, 'usr/bin/muster'), `#!/bin/sh\nexec /${home}/node /${home}/dist/src/cli/main.js "$@"\n`, 0o755)
-  for (const unit of ['muster.service', 'muster-ticket.service'])
+  for (const unit of ['muster.service', 'muster-qdevice.service', 'muster-ticket.service'])
     write(path.join(root, 'lib/systemd/system', unit), source(unit))
   for (const script of ['postinst', 'prerm', 'postrm'])
     write(path.join(root, 'DEBIAN', script), source(`debian/${script}`), 0o755)

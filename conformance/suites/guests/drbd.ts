@@ -3,11 +3,13 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { packageRoot } from '../../../src/specs/project.ts'
 import type { Guests } from '../../lab/guests/lab.ts'
+import { blocksOf } from '../installed/page.ts'
 import {
   address,
   cib,
   configure,
   expectFenced,
+  follow,
   pairs,
   power,
   primitive,
@@ -192,6 +194,39 @@ function partition(lab: Guests): Promise<string> {
   })
 }
 
+/** Both nodes lose power, and so does the fence device. Only the secondary returns, and the manual's procedures make it serve. */
+function lastNode(lab: Guests): Promise<string> {
+  return underWrites(lab, async serves => {
+    await lab.each('sync')
+    lab.setSwitch('fence-fails', true)
+    await lab.act('off', 1, 2)
+    await lab.act('boot', 2)
+    const status = 'muster resource status'
+    await lab.prints(2, status, /^(?!.*are recovered after).*wait_for_all.*muster quorum expected 1/s)
+    const [quorum, confirm] = blocksOf('nodes.md', 'The last node of a pair').map(one =>
+      one.script.replace('beta', 'g1'),
+    )
+    await lab.on(2, quorum as string)
+    await lab.prints(2, status, /muster fence confirm g1/)
+    await lab.on(2, confirm as string)
+    await lab.prints(2, 'crm_resource --wait; drbdadm dstate r0', /^Consistent\/DUnknown$/)
+    await follow(lab, blocksOf('storage.md', 'Promote the last copy of DRBD'), [2])
+    await serves(2)
+
+    const pid = 'systemctl show --value -p MainPID muster'
+    const before = await lab.on(2, pid)
+    const { ok, output } = await lab.attempt(2, 'dpkg -i /root/muster-ha.deb')
+    lab.expect(`the package refuses to restart the node: ${output}`, !ok && output.includes('not upgraded'))
+    lab.expect('the daemon is the same process', (await lab.on(2, pid)) === before)
+    await lab.on(2, "dpkg -s muster-ha | grep -Fx 'Status: install ok installed'")
+    await serves(2)
+
+    lab.setSwitch('fence-fails', false)
+    await lab.act('boot', 1)
+    await lab.prints(2, 'muster quorum', /Expected votes: +2\n.*Total votes: +2\n/s)
+  })
+}
+
 function stonithHandler(lab: Guests): Promise<string> {
   async function faults(serves: Serves): Promise<void> {
     lab.setSwitch('stay-off', true)
@@ -239,6 +274,7 @@ export const drbdScenarios: readonly Scenario[] = [
   { name: 'drbd_power_loss', guests: 2, run: powerLoss },
   { name: 'drbd_link_cut', guests: 2, run: linkCut },
   { name: 'drbd_partition', guests: 2, run: partition },
+  { name: 'drbd_last_node', guests: 2, run: lastNode },
   { name: 'drbd_stonith_handler', guests: 2, run: stonithHandler },
   { name: 'nfs_on_drbd', guests: 3, run: nfs },
 ]

@@ -11,13 +11,19 @@ SBD_MOVE_TO_ROOT_CGROUP=no
 const dropIn = '/etc/systemd/system/muster.service.d/sbd.conf'
 const running = 'cat /run/lab-agent.cheap'
 
-/** The resource starts on g1. `msgwait` is longer than the default timeout of `fence_sbd`. */
-async function start(lab: Guests, device: string): Promise<void> {
-  await lab.write('/etc/default/sbd', settings)
+/** Sets up the watchdogs and the disk. `msgwait` is longer than the default timeout of `fence_sbd`. */
+export async function prepareSbd(lab: Guests): Promise<void> {
   await lab.write('/etc/modprobe.d/softdog.conf', 'options softdog nowayout=0 soft_panic=1\n')
   await lab.write('/etc/modules-load.d/softdog.conf', 'softdog\n')
   await lab.on(1, 'sbd -d /dev/sbd -1 15 -4 35 create')
-  await lab.each(`modprobe softdog; install -D -m 644 /usr/lib/muster-ha/src/install/sbd-drop-in.conf ${dropIn}`)
+  await lab.each('modprobe softdog')
+}
+
+/** The resource starts on g1. */
+async function start(lab: Guests, device: string): Promise<void> {
+  await lab.write('/etc/default/sbd', settings)
+  await prepareSbd(lab)
+  await lab.each(`install -D -m 644 /usr/lib/muster-ha/src/install/sbd-drop-in.conf ${dropIn}`)
   const prefer = '<rsc_location id="prefer" rsc="cheap" node="g1" score="1000"/>'
   await configure(lab, cib([device, primitive('cheap', 'ocf:lab:Cheap')], [prefer]))
   await lab.each('systemctl start muster')
@@ -40,7 +46,7 @@ async function resetFirst(lab: Guests, fault: () => Promise<unknown>, reset: Reg
   await lab.prints(1, running, /^policy/)
 }
 
-const byMessage = /Restarting system|sysrq: Resetting/
+export const byMessage: RegExp = /Restarting system|sysrq: Resetting/
 
 async function faults(lab: Guests): Promise<undefined> {
   await start(lab, primitive('sbd', 'stonith:fence_sbd', { devices: '/dev/sbd' }))

@@ -1,4 +1,5 @@
 import type { Guests } from '../../lab/guests/lab.ts'
+import type { Block } from '../installed/page.ts'
 
 export interface Scenario {
   readonly name: string
@@ -73,4 +74,10 @@ export function journalOf(unit = 'muster'): string {
 export function expectFenced(lab: Guests, ...targets: readonly string[]): void {
   const fenced = lab.fenced().join()
   lab.expect(`the fenced nodes are [${targets}]; they are [${fenced}]`, fenced === targets.join())
+}
+
+/** Runs blocks of the manual on one guest after the other. The first of `guests` is the page's "one node". */
+export async function follow(lab: Guests, blocks: readonly Block[], guests: readonly number[]): Promise<void> {
+  for (const { everywhere, script } of blocks)
+    for (const guest of everywhere ? guests : guests.slice(0, 1)) await lab.on(guest, script)
 }

@@ -11,6 +11,7 @@ import { loadScenarios } from './load.ts'
 import { sbdScenarios } from './sbd.ts'
 import type { Scenario } from './scenario.ts'
 import { systemdScenarios } from './systemd.ts'
+import { takeover } from './takeover.ts'
 
 const suite = 'guests'
 const scenarios: readonly Scenario[] = [
@@ -21,6 +22,7 @@ const scenarios: readonly Scenario[] = [
   ...drbdScenarios,
   gfs2,
   ...sbdScenarios,
+  takeover,
 ]
 
 /**
