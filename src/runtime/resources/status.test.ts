@@ -236,3 +236,14 @@ test('without quorum, the status promises no fencing', () => {
   const notes = (quorate: boolean) => statusOf([asOnline(alpha, emptyHistory), beta], { ...fencing, quorate }).notes
   expect([notes(true), notes(false)]).toEqual([['Resources are recovered after beta has been fenced'], []])
 })
+
+test('with no-quorum-policy=ignore, the status promises the fencing all the same', () => {
+  const options =
+    '<cluster_property_set id="o"><nvpair id="p" name="no-quorum-policy" value="ignore"/></cluster_property_set>'
+  const text = cib('<primitive id="power" class="stonith" type="fence_test"/>').replace(
+    '<crm_config/>',
+    `<crm_config>${options}</crm_config>`,
+  )
+  const { notes } = statusOf([asOnline(alpha, emptyHistory), beta], { ...clusterIn(text).cib, quorate: false })
+  expect(notes).toEqual(['Resources are recovered after beta has been fenced'])
+})

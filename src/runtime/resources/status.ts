@@ -213,7 +213,7 @@ function fencingFailure({ name, action }: Request): string {
 }
 
 function lacksQuorum(cib: Cib): boolean {
-  return !cib.quorate && optionsOf(cib).noQuorumPolicy !== 'Ignore'
+  return !cib.quorate && optionsOf(cib).policy !== 'Ignore'
 }
 
 /** `startingUp` means that the cluster has just started, and is waiting for all its nodes. */
