@@ -9,7 +9,6 @@ import {
   cib,
   configure,
   expectFenced,
-  follow,
   pairs,
   power,
   primitive,
@@ -90,7 +89,11 @@ function primaries(lab: Guests): number[] {
 type Serves = (guest: number) => Promise<void>
 
 /** Runs faults under a client outside the guests, while an observer reads their kernels' consoles. */
-async function underWrites(lab: Guests, faults: (serves: Serves) => Promise<void>, handler?: string): Promise<string> {
+async function underWrites(
+  lab: Guests,
+  faults: (serves: Serves) => Promise<void>,
+  { handler = handlers.constraint, splitBrain = false } = {},
+): Promise<string> {
   await lab.write(
     '/etc/systemd/system/store.service',
     `[Service]\nExecStart=lab-store serve ${data}\nSuccessExitStatus=143\n`,
@@ -117,7 +120,10 @@ async function underWrites(lab: Guests, faults: (serves: Serves) => Promise<void
     clearInterval(observer)
   }
   lab.expect('there was never more than one primary', most === 1)
-  lab.expect('there was no split brain', !nodes.some(guest => /Split-Brain/.test(lab.read(`${guest}/console`))))
+  lab.expect(
+    `there was ${splitBrain ? 'a' : 'no'} split brain`,
+    splitBrain === nodes.some(guest => /Split-Brain/.test(lab.read(`${guest}/console`))),
+  )
   return noneLost(lab, acknowledged())
 }
 
@@ -196,7 +202,7 @@ function partition(lab: Guests): Promise<string> {
 
 /** Both nodes lose power, and so does the fence device. Only the secondary returns, and the manual's procedures make it serve. */
 function lastNode(lab: Guests): Promise<string> {
-  return underWrites(lab, async serves => {
+  async function faults(serves: Serves): Promise<void> {
     await lab.each('sync')
     lab.setSwitch('fence-fails', true)
     await lab.act('off', 1, 2)
@@ -210,7 +216,8 @@ function lastNode(lab: Guests): Promise<string> {
     await lab.prints(2, status, /muster fence confirm g1/)
     await lab.on(2, confirm as string)
     await lab.prints(2, 'crm_resource --wait; drbdadm dstate r0', /^Consistent\/DUnknown$/)
-    await follow(lab, blocksOf('storage.md', 'Promote the last copy of DRBD'), [2])
+    const [promote, discard, reconnect] = blocksOf('storage.md', 'Promote the last copy of DRBD').map(one => one.script)
+    await lab.on(2, promote as string)
     await serves(2)
 
     const pid = 'systemctl show --value -p MainPID muster'
@@ -224,7 +231,11 @@ function lastNode(lab: Guests): Promise<string> {
     lab.setSwitch('fence-fails', false)
     await lab.act('boot', 1)
     await lab.prints(2, 'muster quorum', /Expected votes: +2\n.*Total votes: +2\n/s)
-  })
+    await lab.until('DRBD reports a split brain', () => /Split-Brain/.test(lab.read('2/console')))
+    await lab.on(1, `crm_resource --wait; ${discard}`)
+    await lab.on(2, reconnect as string)
+  }
+  return underWrites(lab, faults, { splitBrain: true })
 }
 
 function stonithHandler(lab: Guests): Promise<string> {
@@ -237,7 +248,7 @@ function stonithHandler(lab: Guests): Promise<string> {
     await lab.act('heal')
     await lab.act('boot', 2)
   }
-  return underWrites(lab, faults, handlers.stonith)
+  return underWrites(lab, faults, { handler: handlers.stonith })
 }
 
 /** g3 is the client. With a hard mount, its writes block during a failover, and none fails. */
