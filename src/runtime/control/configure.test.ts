@@ -24,8 +24,14 @@ const config = (from: CorosyncConf, machine: string): Record<string, unknown> =>
 describe('a configuration', () => {
   test('gives the machines every field that they have, and no others', () => {
     const given = machineConfigs(conf('')) as Readonly<Record<string, Readonly<Record<string, unknown>>>>
+    // `renewAt` follows from the wire format, so the spec's default applies.
     for (const machine of corosync.machines)
-      expect(Object.keys(given[machine.name] ?? {}).sort()).toEqual(machine.config.map(field => field.name).sort())
+      expect(Object.keys(given[machine.name] ?? {}).sort()).toEqual(
+        machine.config
+          .filter(one => one.name !== 'renewAt')
+          .map(field => field.name)
+          .sort(),
+      )
   })
   test('is for the stack of the specs', () => {
     const stack = [...program.modules.values()].flatMap(module => module.stacks).find(one => one.name === 'Corosync')

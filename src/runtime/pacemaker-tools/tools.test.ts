@@ -82,7 +82,7 @@ test('an XPath selects what a naive evaluation does', () => {
   )
 })
 
-test.each(['', '//a[1]', '//a|//b', '//a/../b', '//a/@id', "//a[@b='c' or @d]", '/a'.repeat(600)])(
+test.each(['', '//a[1]', '//a|//b', '//a/../b', '//a/@id', '//a[@b > 1]', '/a'.repeat(600)])(
   'an XPath beyond the subset is an error: %#',
   xpath => expect(() => select(root, xpath)).toThrow(ToolError),
 )

@@ -19,7 +19,7 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
   }
   let cluster: Cluster = clusterIn(text)
   const totem = { token: 8_000, consensus: 9_600 }
-  const machines = [{ name: 'Controller' }, { name: 'Evs' }]
+  const machines = ['Controller', 'Evs'].map(name => ({ name, receives: [], hears: [], timers: [] }))
   const node = { self: 1, stack: { name: 'S', machines }, contexts: [{}, { config: totem }] } as unknown as Node
   const controller = {
     phase: 'Acting',

@@ -25,8 +25,9 @@ export async function bindLinks(links: KnetSettings['links'], binder: LinkBinder
   const { self, optional, waits, onLate, clock, log } = binder
   const endpoints: LinkEndpoints = new Map()
   let waiting = 0
-  async function open({ link, port, addresses }: KnetSettings['links'][number]): Promise<Endpoint> {
-    const bind = (): Promise<Endpoint> => binder.bind(self, { port, addresses, urgent: true }, bufferBytes)
+  async function open(settings: KnetSettings['links'][number]): Promise<Endpoint> {
+    const { link, addresses } = settings
+    const bind = (): Promise<Endpoint> => binder.bind(self, { ...settings, urgent: true }, bufferBytes)
     async function bindLate(): Promise<Endpoint> {
       const bound = await bind()
       onLate()
