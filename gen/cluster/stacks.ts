@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '062cdba39c999a523ecd885b1d86f14fb25e5f60dd5d6f64cbb603d54b21599a',
+  hash: '8b62af367b3612436d8712ec8688e85cd77cd35025b3f9e8ff562773db9e367e',
   config: settings.fields,
   phases: [],
   state: rules.state,

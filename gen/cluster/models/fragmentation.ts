@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '31fb92a6764f52818c13593eb1c62a53f9b37995d78baec5b7cb18e9033c4247',
+  hash: '242f64e15091a021d78b8c29878ca6fc4e99a2ec1a8220b0d4b0f523baeb0e1a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'b3f62bd0036b62df9e9a88829de1a3a34d305ecdee887950c5868132229b4392',
+  hash: '8740d39f8ccbcba566ba5eb6a8e7713929f25b27940cdb2c425b7b35728e0477',
   config: settings.fields,
   phases: [],
   state: rules.state,
