@@ -65,7 +65,7 @@ model UnfencingInCycle of ClusterGuarantees {
   }
   monitors ActiveOnce, NoEndlessNotifying
   sometimes serves: 1.idle and 1.address
-  expect holds, distinct 162_539
+  expect holds, distinct 605_111
 }
 
 /// An unmanaged resource is stopped and started by hand, and is then managed again.

@@ -1,9 +1,37 @@
+import type { Job } from '../../../gen/cluster/outcomes.ts'
+import { instanceOf } from '../../runtime/resources/operations.ts'
 import { membersAt } from './daemon-state.ts'
 import { bothSupplies, type Supply } from './setup.ts'
-import { type Machine, report, setPower, type World } from './world.ts'
+import { folders, type Machine, report, setPower, type World } from './world.ts'
 
 /** The time after which the operator attends to a machine that is still isolated. */
 const repairDelay = 45_000
+
+/** For each machine, the active resources that its daemon did not find in the state folder. */
+const unrecorded = new WeakMap<Machine, readonly string[]>()
+
+/** The guarantees assume that a machine with such resources is reset before it is unfenced, so `openPath` does that. */
+export function watchRecords(world: World): void {
+  world.observers.push({
+    started: ({ machine, unit }) => {
+      if (unit !== 'node' || !machine.site?.unfences) return
+      const names = recordedOn(machine)
+      unrecorded.set(
+        machine,
+        [...machine.resources.keys()].filter(one => !names.includes(one)),
+      )
+    },
+  })
+}
+
+function recordedOn({ disk, bootedAt }: Machine): readonly string[] {
+  try {
+    const entries: { probe: Job; boot?: string }[] = JSON.parse(disk.read(`${folders.node}/active-resources.json`))
+    return entries.filter(one => one.boot === String(bootedAt)).map(one => instanceOf(one.probe))
+  } catch {
+    return []
+  }
+}
 
 export function isIsolated({ closedPaths }: Machine): boolean {
   return closedPaths.size === bothSupplies.length
@@ -23,6 +51,7 @@ export function openPath(world: World, target: Machine, path: Supply, hasRejoine
   const wasIsolated = isIsolated(target)
   target.closedPaths.delete(path)
   if (!wasIsolated) return
+  if (hasRejoined && unrecorded.get(target)?.some(one => target.resources.has(one))) setPower(world, target, false)
   world.log(target.name, '[is reconnected]')
   report(world, target, { kind: 'Reconnected', machine: target.nodeid, clean: hasRejoined })
   for (const one of world.observers) one.isolation?.(target)

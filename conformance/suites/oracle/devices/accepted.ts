@@ -19,6 +19,11 @@ export function acceptedAs(
     (option === '--unfence' && hopeless.length > 0 ? calls.toSorted() : calls).join()
   if (textOf(our) === textOf(their)) return 'Pacemaker begins a level that cannot be completed'
 
+  const fabric = devices.filter(one => one.abilities.includes('automatic')).map(one => one.id)
+  const [ourRest, theirRest] = [our, their].map(calls => calls.filter(one => !isBy(fabric, one)).join())
+  if (option === '--unfence' && !ours.ok && ourRest === theirRest)
+    return 'an unfencing fails on both stacks, which try the fabric devices in another order'
+
   const unknown = devices.filter(one => isSupply(one) && one.bannedFrom.includes(hostNames[0] ?? '')).map(one => one.id)
   const restores = (call: string): boolean => /^(?:on|enable) /.test(call) && isBy(unknown, call)
   if (option === '--reboot' && our.filter(one => !restores(one)).join() === their.join())
