@@ -3923,7 +3923,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '72acb70dbd2c962070c22203093e6088c4d5e21db128a5629a57f5561ce10eb9',
+  hash: '14d0d7186f0d10249ecc496b59703444f7bb17b2db539bbee590ad29034fe66f',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

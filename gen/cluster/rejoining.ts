@@ -3,6 +3,7 @@
 import type { NodeId } from '../../src/core/machine.ts'
 import {
   alter,
+  dropKeys,
   emptySet,
   given,
   has,
@@ -17,8 +18,8 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
 import { type Report, booleanValue } from '../cluster/messages.ts'
-import { type Own, nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
-import { type Step, probedResource, withPredecessors } from '../cluster/steps.ts'
+import { type Own, busy, nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
+import { type Step, hostOf, probedResource, withPredecessors, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History } from '../policy/cib.ts'
 import { type Value, emptyContext, merged, textValue } from '../policy/values.ts'
 
@@ -67,7 +68,8 @@ export function fencedSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<N
 
 /**
  * The stops that precede a survivor's unfencing do not wait for the probes that follow it. `readySteps` would break that cycle by
- * unfencing first. (spec/cluster/rejoining.mu:32)
+ * unfencing first. An urgent transition does not wait for operations in flight, so it leaves out the unfencing of a busy survivor.
+ * (spec/cluster/rejoining.mu:32)
  */
 export function stoppingSurvivorsFirst(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   const unfencing = setOf<number>(
@@ -90,5 +92,11 @@ export function stoppingSurvivorsFirst(steps: SortedMap<number, Step>, cib: Cib)
     ),
   )
   const freed = mapValues(steps, s3 => alter(s3, { after: without(s3.after, probes) }))
-  return merge(steps, keepKeys(freed, withPredecessors(freed, unfencing)))
+  const early = setOf<number>(
+    pairs(keepKeys(steps, unfencing)).filter(
+      ([id3, s4]) => !s4.begun && busy(itemAt(cib.nodes, hostOf(s4) ?? 0, '44:78'))
+    ).map(([id3, s4]) => id3),
+  )
+  const ordered = merge(steps, keepKeys(freed, withPredecessors(freed, unfencing)))
+  return dropKeys(ordered, withSuccessors(ordered, early))
 }

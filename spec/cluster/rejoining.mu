@@ -7,8 +7,8 @@
 use policy/cib: Cib
 use policy/values: Value, emptyContext, merged, textValue
 use cluster/messages: MemberStatus, booleanValue
-use cluster/outcomes: NodeHistory, nodeHistoryOf, withTransientValue
-use cluster/steps: Step, probedResource, withPredecessors
+use cluster/outcomes: NodeHistory, busy, nodeHistoryOf, withTransientValue
+use cluster/steps: Step, hostOf, probedResource, withPredecessors, withSuccessors
 
 /// The scheduler takes this value for a node that has not been unfenced.
 fn survivorMark(): Value = booleanValue(false) with { text: "0" }
@@ -28,7 +28,7 @@ fn fencedSurvivors(reports: map<Node, MemberStatus>): set<Node> =
   }
 
 /// The stops that precede a survivor's unfencing do not wait for the probes that follow it. `readySteps` would break that cycle by
-/// unfencing first.
+/// unfencing first. An urgent transition does not wait for operations in flight, so it leaves out the unfencing of a busy survivor.
 fn stoppingSurvivorsFirst(steps: map<int, Step>, cib: Cib): map<int, Step> {
   let unfencing = {
     id
@@ -41,5 +41,7 @@ fn stoppingSurvivorsFirst(steps: map<int, Step>, cib: Cib): map<int, Step> {
   if unfencing == {} { return steps }
   let probes = { id for id, s in steps where probedResource(s) != None and s.after meets unfencing }
   let freed = { id: s with { after: s.after - probes } for id, s in steps }
-  return steps + freed & withPredecessors(freed, unfencing)
+  let early = { id for id, s in steps & unfencing where not s.begun and busy(cib.nodes[hostOf(s) ?? 0]) }
+  let ordered = steps + freed & withPredecessors(freed, unfencing)
+  return ordered - withSuccessors(ordered, early)
 }

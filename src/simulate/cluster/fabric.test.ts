@@ -75,6 +75,16 @@ test.each(['sigstop', 'kill'])('a node that returns from %s stops its resource b
   expect(log).toMatch(/a3: \[is isolated.*a3: \[web is no longer active.*a3: \[is reconnected.*a3: \[web is active/s)
 })
 
+test('a returning node is not unfenced early for the urgent probe of a resource without its ticket', async () => {
+  const shop = '<primitive id="shop" class="ocf" provider="heartbeat" type="Dummy"/>'
+  const constraints = '<rsc_ticket id="ticket" rsc="shop" ticket="t"/>'
+  const { violation, log } = await play(both('automatic', {}, provides) + shop, [{ ...freeze, kind: 'kill' }], {
+    constraints,
+  })
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a3: \[web is no longer active.*on of a3 by left/s)
+})
+
 test('a daemon that restarts before it is fenced keeps its resource running', async () => {
   const { violation, log } = await play(both('automatic', { pcmk_delay_base: 9 }, provides), [
     { ...freeze, kind: 'kill', ms: 500 },

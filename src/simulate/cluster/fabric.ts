@@ -1,6 +1,6 @@
 import type { Job } from '../../../gen/cluster/outcomes.ts'
 import { instanceOf } from '../../runtime/resources/operations.ts'
-import { membersAt } from './daemon-state.ts'
+import { inMaintenance, membersAt } from './daemon-state.ts'
 import { bothSupplies, type Supply } from './setup.ts'
 import { folders, type Machine, report, setPower, type World } from './world.ts'
 
@@ -10,7 +10,7 @@ const repairDelay = 45_000
 /** For each machine, the active resources that its daemon did not find in the state folder. */
 const unrecorded = new WeakMap<Machine, readonly string[]>()
 
-/** The guarantees assume that a machine with such resources is reset before it is unfenced, so `openPath` does that. */
+/** The guarantees assume that a machine with such resources, or unmanaged ones, is reset before it is unfenced, so `openPath` does that. */
 export function watchRecords(world: World): void {
   world.observers.push({
     started: ({ machine, unit }) => {
@@ -44,14 +44,17 @@ export function closePath(world: World, target: Machine, path: Supply): void {
   world.log(target.name, '[is isolated]')
   report(world, target, { kind: 'Isolated', machine: target.nodeid })
   for (const one of world.observers) one.isolation?.(target)
-  if (!target.site?.unfences) world.clock.at(world.clock.now() + repairDelay, () => repair(world, target))
+  world.clock.at(world.clock.now() + repairDelay, () => repair(world, target))
 }
 
 export function openPath(world: World, target: Machine, path: Supply, hasRejoined: boolean): void {
   const wasIsolated = isIsolated(target)
   target.closedPaths.delete(path)
   if (!wasIsolated) return
-  if (hasRejoined && unrecorded.get(target)?.some(one => target.resources.has(one))) setPower(world, target, false)
+  const keepsResources = inMaintenance(target)
+    ? target.resources.size > 0
+    : unrecorded.get(target)?.some(one => target.resources.has(one))
+  if (hasRejoined && keepsResources) setPower(world, target, false)
   world.log(target.name, '[is reconnected]')
   report(world, target, { kind: 'Reconnected', machine: target.nodeid, clean: hasRejoined })
   for (const one of world.observers) one.isolation?.(target)
@@ -62,7 +65,7 @@ export function sharesRing(caller: Machine, target: Machine): boolean {
   return membersAt(caller)?.has(target.nodeid) === true
 }
 
-/** Without unfencing, the operator resets the machine, and then opens its ports. */
+/** The operator resets a machine that the cluster has not unfenced, and then opens its ports. */
 function repair(world: World, target: Machine): void {
   if (!isIsolated(target)) return
   setPower(world, target, false)
