@@ -269,7 +269,16 @@ import {
   withoutStep,
 } from '../cluster/progress.ts'
 import { isRecheckDue, nextExpiryIn } from '../cluster/recheck.ts'
-import { asSurvivor, fencedSurvivors, isSurvivor, stoppingSurvivorsFirst } from '../cluster/rejoining.ts'
+import {
+  asSurvivor,
+  doubtfulSurvivors,
+  fencedSurvivors,
+  isSurvivor,
+  stoppingSurvivorsFirst,
+  unfencingFirst,
+  unfencingOnlyWithQuorum,
+  withoutEarlyUnfencing,
+} from '../cluster/rejoining.ts'
 import { comparisonsDue } from '../cluster/reload.ts'
 import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
 import type { Directive } from '../cluster/remote-messages.ts'
@@ -935,14 +944,14 @@ function onStart(x: ControllerWork): void {
 /** spec/cluster/controller.mu:196 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(240, probes)
-  state.survived = x.wrote(241, sameBoot)
+  state.inherited = x.wrote(244, probes)
+  state.survived = x.wrote(245, sameBoot)
 }
 
 /** spec/cluster/controller.mu:200 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(242, alter(state.replica, { cluster }))
+  state.replica = x.wrote(246, alter(state.replica, { cluster }))
 }
 
 /**
@@ -952,15 +961,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(243, emptySet<NodeId>())
+  state.members = x.wrote(247, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:29 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(244, installed)
-  state.members = x.wrote(245, all)
+  state.ring = x.wrote(248, installed)
+  state.members = x.wrote(249, all)
 }
 
 /**
@@ -971,7 +980,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    246,
+    250,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -979,7 +988,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(247, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(251, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -987,8 +996,8 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster/controller/status-exchange.mu:51 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(248, !established)) {
-    state.seen = x.wrote(249, emptyMap<NodeId, number>())
+  if (x.asked(252, !established)) {
+    state.seen = x.wrote(253, emptyMap<NodeId, number>())
   }
 }
 
@@ -1000,9 +1009,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:128 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(250, now !== state.quorate)) return x.refuse(250) // the value is unchanged
-  state.quorate = x.wrote(251, now)
-  if (x.asked(252, has(keysOf(state.reports), self))) {
+  if (!x.asked(254, now !== state.quorate)) return x.refuse(254) // the value is unchanged
+  state.quorate = x.wrote(255, now)
+  if (x.asked(256, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -1012,9 +1021,9 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    253,
+    257,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:190:18'),
-  )) return x.refuse(253)
+  )) return x.refuse(257)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
@@ -1027,12 +1036,12 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(254, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(255, put(state.reports, from2, report))
-        if (x.asked(256, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(258, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(259, put(state.reports, from2, report))
+        if (x.asked(260, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(257, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(261, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1040,23 +1049,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(258, same(theirs2, state.ring))) {
-        state.carried = x.wrote(259, put(state.carried, from2, carryover))
+      if (x.asked(262, same(theirs2, state.ring))) {
+        state.carried = x.wrote(263, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs3, resources } = msg
-      if (x.asked(260, same(theirs3, state.ring))) {
-        state.doubts = x.wrote(261, union(state.doubts, resources))
+      if (x.asked(264, same(theirs3, state.ring))) {
+        state.doubts = x.wrote(265, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(262, has(keysOf(state.reports), from2))) {
+      if (x.asked(266, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          263,
+          267,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '214:53'), { quorate: now })),
         )
         break matched
@@ -1064,9 +1073,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(264, has(keysOf(state.reports), from2))) {
+      if (x.asked(268, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          265,
+          269,
           put(
             state.reports,
             from2,
@@ -1080,9 +1089,9 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(266, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(270, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          267,
+          271,
           put(
             state.reports,
             from2,
@@ -1099,23 +1108,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(268, from2 === self)) {
-          state.fenced = x.wrote(269, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(272, from2 === self)) {
+          state.fenced = x.wrote(273, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs4, node: node2 } = msg
-      if (x.asked(270, same(theirs4, state.ring))) {
+      if (x.asked(274, same(theirs4, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs5, fencer } = msg
-      if (x.asked(271, same(theirs5, state.ring))) {
-        if (x.asked(272, fencer === self)) {
+      if (x.asked(275, same(theirs5, state.ring))) {
+        if (x.asked(276, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1123,7 +1132,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(273, has(keysOf(state.reports), from2))) {
+      if (x.asked(277, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1154,21 +1163,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(274, done2)) {
+      if (x.asked(278, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(275, done3)) {
+      if (x.asked(279, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(276, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(277, true)
+      if (x.asked(280, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(281, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1180,9 +1189,9 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(278, has(keysOf(state.reports), from2))) {
+      if (x.asked(282, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          279,
+          283,
           put(state.reports, from2, alter(valueAt(state.reports, from2, '246:9'), { quorate: now })),
         )
         updateQuorum(x)
@@ -1191,15 +1200,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(280, same(theirs, state.ring))) {
+      if (x.asked(284, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(281, same(theirs2, state.ring))) {
-        if (x.asked(282, fencer === self)) {
+      if (x.asked(285, same(theirs2, state.ring))) {
+        if (x.asked(286, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1207,7 +1216,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(283, has(keysOf(state.reports), from2))) {
+      if (x.asked(287, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
@@ -1215,13 +1224,13 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        284,
+        288,
         size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2) || isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        285,
+        289,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1230,18 +1239,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(286, same(theirs3, state.ring))) {
+      if (x.asked(290, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'PromotionDue') {
-      state.partial = x.wrote(287, true)
+      state.partial = x.wrote(291, true)
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(288, false)
-      state.fresh = x.wrote(289, false)
+      state.waits = x.wrote(292, false)
+      state.fresh = x.wrote(293, false)
       break matched
     }
     {
@@ -1260,12 +1269,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    290,
+    294,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(290)
-  state.own = x.wrote(291, afterResult(x, state.own, job, ending))
+  )) return x.refuse(294)
+  state.own = x.wrote(295, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1275,32 +1284,32 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(292, done2 && action !== 'on')) {
-    state.fenced = x.wrote(293, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(296, done2 && action !== 'on')) {
+    state.fenced = x.wrote(297, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(294, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(298, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(295, has(state.rebooting, node) && has(state.members, node))) return x.refuse(295)
+  if (!x.asked(299, has(state.rebooting, node) && has(state.members, node))) return x.refuse(299)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(296, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(300, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(297, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(301, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
@@ -1310,7 +1319,7 @@ function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(298, size(state.members) !== 0 && self === min(state.members, '284:36'))) return x.refuse(298)
+  if (!x.asked(302, size(state.members) !== 0 && self === min(state.members, '284:36'))) return x.refuse(302)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
@@ -1334,7 +1343,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(299, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(303, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1345,21 +1354,21 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(300, !has(online(x), node2))) {
+      if (x.asked(304, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(301, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(305, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(302, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(306, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1379,7 +1388,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(303, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(307, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1387,16 +1396,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:83 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(304, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(308, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    305,
+    309,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(306, state.phase === 'Acting')) {
+  if (x.asked(310, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1404,18 +1413,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:89 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(307, !same(written, state.attributes))) return x.refuse(307) // nothing has changed
+  if (!x.asked(311, !same(written, state.attributes))) return x.refuse(311) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(308, written)
+  state.attributes = x.wrote(312, written)
   // the first transition on this ring will use them
-  if (!x.asked(309, state.phase === 'Acting')) return x.refuse(309)
+  if (!x.asked(313, state.phase === 'Acting')) return x.refuse(313)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(310, completing)
+  state.restarting = x.wrote(314, completing)
   afterEvent(x)
 }
 
@@ -1434,7 +1443,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    311,
+    315,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1455,9 +1464,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(312, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(316, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(313, true)
+  state.held = x.wrote(317, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1468,10 +1477,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(314, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(314)
+  if (!x.asked(318, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(318)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    315,
+    319,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1487,7 +1496,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      316,
+      320,
       hostOf(
         valueAt(
           state.steps,
@@ -1500,7 +1509,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(317, true)
+  state.held = x.wrote(321, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1511,11 +1520,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    318,
+    322,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    319,
+    323,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1539,19 +1548,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(320, state.held || !same(without2, state.unheard))) return x.refuse(320)
-  if (x.asked(321, !same(without2, state.unheard))) {
+  if (!x.asked(324, state.held || !same(without2, state.unheard))) return x.refuse(324)
+  if (x.asked(325, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(322, false)
-  state.unheard = x.wrote(323, without2)
+  state.held = x.wrote(326, false)
+  state.unheard = x.wrote(327, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(324, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(324) // the request is not a shutdown
+  if (!x.asked(328, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(328) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1564,7 +1573,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(325, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(329, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1577,7 +1586,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(326, id === shutdownBarrierId)) return x.refuse(326) // the answer is for the runtime
+  if (!x.asked(330, id === shutdownBarrierId)) return x.refuse(330) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1585,7 +1594,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:71 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(327, state.phase === 'Acting')) {
+  if (x.asked(331, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1594,12 +1603,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(328, state.phase === 'Acting' && self === senior(x))) return x.refuse(328)
+  if (!x.asked(332, state.phase === 'Acting' && self === senior(x))) return x.refuse(332)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    329,
+    333,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1607,15 +1616,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )) {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
-  if (x.asked(330, isExpiryDue(x, reading.utc))) {
+  if (x.asked(334, isExpiryDue(x, reading.utc))) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    331,
+    335,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(331)
+  )) return x.refuse(335)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1647,14 +1656,14 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
   // a new ring gets a transition anyway
-  if (!x.asked(332, state.phase === 'Acting' && state.ringProtocol >= backOffProtocol)) return x.refuse(332)
+  if (!x.asked(336, state.phase === 'Acting' && state.ringProtocol >= backOffProtocol)) return x.refuse(336)
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/transition.mu:37 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.ringProtocol = x.wrote(333, protocol)
+  state.ringProtocol = x.wrote(337, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:35 */
@@ -1764,12 +1773,15 @@ function probeInherited(x: ControllerWork): void {
 }
 
 /**
- * Marks the members that were fenced without a reset, and probes the resources that their previous daemons have left.
+ * Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
  * (spec/cluster/controller/status-exchange.mu:110)
  */
 function admitSurvivors(x: ControllerWork): void {
   const { self, state } = x
-  for (const n of fencedSurvivors(state.reports).items) {
+  for (const n of union(
+    fencedSurvivors(state.reports),
+    quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
+  ).items) {
     state.reports = x.wrote(
       17,
       put(
@@ -2659,14 +2671,20 @@ function advance(x: ControllerWork): void {
     }
     next = takeReady(x)
   }
-  const actions = fencingIn(keepKeys(state.steps, state.index.fences))
+  let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
+  if (x.asked(139, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+    const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
+    if (x.asked(140, size(absent) >= size(state.members))) {
+      actions = unfencingFirst(actions, toSet(valuesOf(absent)))
+    }
+  }
   requestFencing(
     x,
     mapOf<NodeId, Request>(
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:99:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:103:39')),
         ] as const
       ),
     ),
@@ -2675,7 +2693,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:112)
+ * (spec/cluster/controller/transition.mu:116)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2684,13 +2702,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(139, emptySet<number>())
+  state.due = x.wrote(141, emptySet<number>())
   if (x.asked(
-    140,
+    142,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:115:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:119:71').begun
       ),
   )) {
     return next
@@ -2698,14 +2716,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:124) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:128) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:125:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:129:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(141, isFull(x, h))) {
-        state.backlog = x.wrote(142, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(143, isFull(x, h))) {
+        state.backlog = x.wrote(144, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2716,64 +2734,64 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:132) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:136) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:133:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:134:54'))
-  for (let turn = 0; x.asked(143, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:134:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:137:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:138:54'))
+  for (let turn = 0; x.asked(145, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:138:5')
     if (x.asked(
-      144,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:10')) &&
+      146,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:140:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:41'),
-          'spec/cluster/controller/transition.mu:136:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:140:41'),
+          'spec/cluster/controller/transition.mu:140:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:140:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    145,
+    147,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:143) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:147) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      146,
+      148,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:145:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:145:55')) !== 'notify',
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:55')) !== 'notify',
     )) {
-      state.onlyNotified = x.wrote(147, false)
+      state.onlyNotified = x.wrote(149, false)
     }
-    state.due = x.wrote(148, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(150, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      149,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:39')),
+      151,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:153:39')),
     )
-    state.steps = x.wrote(150, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(152, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:162)
+ * (spec/cluster/controller/transition.mu:166)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(151, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:163:5')
+  for (let turn = 0; x.asked(153, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:167:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2782,7 +2800,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:170)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:174)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -2793,7 +2811,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:175:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:179:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -2804,12 +2822,12 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:183)
+ * (spec/cluster/controller/transition.mu:187)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(152, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(153, requests)
+  if (!x.asked(154, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(155, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2817,7 +2835,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:207)
+ * (spec/cluster/controller/transition.mu:211)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2836,187 +2854,190 @@ function computeTransition(x: ControllerWork): void {
       clearFailCount(x, h, name2)
     } else {}
   }
-  if (!x.asked(154, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
+  if (!x.asked(156, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
   const demoting = state.ringProtocol >= demotedProbeProtocol
   const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work, demoting)
   // nothing is urgent, so the aborted transition keeps its notifications
   if (!x.asked(
-    155,
+    157,
     !urgent || state.waits || pairs(next).some(([id, s2]) => id >= 0 && !same(s2.deed, Passes$({ kind: 'Passes' }))),
   )) return
-  state.stale = x.wrote(156, false)
-  state.restarting = x.wrote(157, emptySet<number>())
+  state.stale = x.wrote(158, false)
+  state.restarting = x.wrote(159, emptySet<number>())
   state.steps = x.wrote(
-    158,
+    160,
     state.ringProtocol >= oppositesProtocol ? withoutWaitingStarts(next, transition.work) : next,
   )
-  if (x.asked(159, state.waits && state.ringProtocol >= membersFirstProtocol)) {
-    state.steps = x.wrote(160, fencingMembersFirst(state.steps, cib))
+  if (x.asked(161, state.waits && state.ringProtocol >= membersFirstProtocol)) {
+    state.steps = x.wrote(162, fencingMembersFirst(state.steps, cib))
   }
-  if (x.asked(161, state.waits)) {
-    state.steps = x.wrote(162, withoutStartupFencing(state.steps, cib))
+  if (x.asked(163, state.waits)) {
+    state.steps = x.wrote(164, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(163, size(away) !== 0)) {
-    state.steps = x.wrote(164, independentOf(state.steps, transition.work, away))
+  if (x.asked(165, size(away) !== 0)) {
+    state.steps = x.wrote(166, independentOf(state.steps, transition.work, away))
   }
-  if (x.asked(165, state.ringProtocol >= unfencingProtocol)) {
-    state.steps = x.wrote(166, stoppingSurvivorsFirst(state.steps, cib))
+  if (x.asked(167, state.ringProtocol >= unfencingProtocol)) {
+    state.steps = x.wrote(168, stoppingSurvivorsFirst(unfencingOnlyWithQuorum(state.steps, transition.work), cib))
+    if (x.asked(169, urgent)) {
+      state.steps = x.wrote(170, withoutEarlyUnfencing(state.steps, cib))
+    }
   }
   const count = size(state.steps)
-  if (x.asked(167, !urgent)) {
+  if (x.asked(171, !urgent)) {
     state.steps = x.wrote(
-      168,
+      172,
       probesFirst(state.steps, transition.work, probesMayFindActive(x), !state.unfencingFailed),
     )
   }
-  state.partial = x.wrote(169, urgent || size(state.steps) < count)
+  state.partial = x.wrote(173, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s3 => s3.action)),
     setOf<number>(pairs(state.steps).filter(([id2, s4]) => id2 >= 0).map(([id2, s4]) => s4.action)),
   )
-  if (x.asked(170, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(171, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(174, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(175, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(172, !state.partial)) {
-    state.steps = x.wrote(173, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(176, !state.partial)) {
+    state.steps = x.wrote(177, withReprobes(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(174, !urgent)) {
-    state.steps = x.wrote(175, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  if (x.asked(178, !urgent)) {
+    state.steps = x.wrote(179, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(176, !urgent)) {
-    state.steps = x.wrote(177, withTargetsPrepared(state.steps, transition.work))
+  if (x.asked(180, !urgent)) {
+    state.steps = x.wrote(181, withTargetsPrepared(state.steps, transition.work))
   }
-  state.exposed = x.wrote(178, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(179, indexOf(state.steps))
-  state.due = x.wrote(180, keysOf(state.steps))
-  state.backlog = x.wrote(181, emptyMap<number, List<number>>())
-  state.routes = x.wrote(182, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(183, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(182, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(183, indexOf(state.steps))
+  state.due = x.wrote(184, keysOf(state.steps))
+  state.backlog = x.wrote(185, emptyMap<number, List<number>>())
+  state.routes = x.wrote(186, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(187, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    184,
+    188,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(185, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(186, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:252:10') && !done2)) {
+    state.vacant = x.wrote(189, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(190, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:259:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(187, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(188, true)
-  }
-  if (x.asked(189, state.ringProtocol >= fencedOppositeProtocol && handsOverByFencing(transition.work, state.steps))) {
-    state.partial = x.wrote(190, true)
-  }
-  if (x.asked(191, stopsSurplusInstance(transition))) {
+  if (x.asked(191, handsOver(transition.work, state.steps))) {
     state.partial = x.wrote(192, true)
   }
-  if (x.asked(
-    193,
-    state.ringProtocol >= reloadFollowsProtocol && endsDanglingMigration(state.steps, transition.work),
-  )) {
+  if (x.asked(193, state.ringProtocol >= fencedOppositeProtocol && handsOverByFencing(transition.work, state.steps))) {
     state.partial = x.wrote(194, true)
   }
-  if (x.asked(195, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
+  if (x.asked(195, stopsSurplusInstance(transition))) {
     state.partial = x.wrote(196, true)
+  }
+  if (x.asked(
+    197,
+    state.ringProtocol >= reloadFollowsProtocol && endsDanglingMigration(state.steps, transition.work),
+  )) {
+    state.partial = x.wrote(198, true)
+  }
+  if (x.asked(199, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
+    state.partial = x.wrote(200, true)
   }
   planPromotionRetry(x, cib, transition.work)
   if (x.asked(
-    197,
+    201,
     state.partial && !urgent && size(state.index.fences) !== 0 && state.ringProtocol >= notifiesOnceProtocol,
   )) {
-    state.onlyNotified = x.wrote(198, state.steps.values.some(s6 => taskOf(s6) === 'notify'))
+    state.onlyNotified = x.wrote(202, state.steps.values.some(s6 => taskOf(s6) === 'notify'))
   }
-  if (x.asked(199, !urgent)) {
+  if (x.asked(203, !urgent)) {
     recordLocks(x, transition.work)
   }
-  if (x.asked(200, state.ringProtocol >= timelyExpiryProtocol)) {
-    state.nextExpiry = x.wrote(201, nextExpiryIn(transition.work))
+  if (x.asked(204, state.ringProtocol >= timelyExpiryProtocol)) {
+    state.nextExpiry = x.wrote(205, nextExpiryIn(transition.work))
   }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(202, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(203, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(206, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(207, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(204, barredOn(transition.work, h2))
+    state.barred = x.wrote(208, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:307)
+ * (spec/cluster/controller/transition.mu:314)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:309:45').action
-  if (x.asked(205, job.task === 'start' && has(state.locks, job.name))) {
-    state.locks = x.wrote(206, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:316:45').action
+  if (x.asked(209, job.task === 'start' && has(state.locks, job.name))) {
+    state.locks = x.wrote(210, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(207, has(state.remotes, h))) {
+  if (x.asked(211, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(208, route !== null)) {
-    state.doubted = x.wrote(209, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(212, route !== null)) {
+    state.doubted = x.wrote(213, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(210, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(214, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        211,
+        215,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:319:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:326:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(212, h === place(x))) return // another node runs it
-  state.own = x.wrote(213, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(214, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(216, h === place(x))) return // another node runs it
+  state.own = x.wrote(217, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(218, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:330)
+ * (spec/cluster/controller/transition.mu:337)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:331:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:338:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:333:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:340:59'))
         : false,
   )
-  if (x.asked(215, hostOf(step) === null || unreachable)) {
+  if (x.asked(219, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(216, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(220, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      217,
+      221,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:340:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:347:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(218, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(222, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3029,15 +3050,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(219, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(220, withoutMonitor(state.own, job2))
+      if (!x.asked(223, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(224, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(221, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(222, true)
+      if (x.asked(225, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(226, true)
       }
       clearFailCount(x, h3, name2)
       break matched
@@ -3046,17 +3067,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(223, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(224, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(225, true)
+      if (!x.asked(227, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(228, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(229, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(226, state.exposed)) {
-        if (x.asked(227, h5 === place(x))) {
+      if (x.asked(230, state.exposed)) {
+        if (x.asked(231, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3066,23 +3087,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        228,
+        232,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:372:52')),
-                'spec/cluster/controller/transition.mu:372:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:379:52')),
+                'spec/cluster/controller/transition.mu:379:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(229, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(230, true)
+      if (!x.asked(233, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(234, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -3094,46 +3115,46 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:383 */
+/** spec/cluster/controller/transition.mu:390 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(231, host === place(x))) {
-    state.own = x.wrote(232, withFailuresCleared(state.own, name2))
+  if (x.asked(235, host === place(x))) {
+    state.own = x.wrote(236, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:388 */
+/** spec/cluster/controller/transition.mu:395 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(233, host === place(x))) {
-    state.own = x.wrote(234, withoutHistory(state.own, name2))
+  if (x.asked(237, host === place(x))) {
+    state.own = x.wrote(238, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:396)
+ * (spec/cluster/controller/transition.mu:403)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(235, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(236, true)
+  if (x.asked(239, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(240, true)
   }
   // no monitor is pending
-  if (!x.asked(237, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(241, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(238, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(242, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(239, true)
+          state.partial = x.wrote(243, true)
           break matched
         }
       }
@@ -3323,7 +3344,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:103)
+ * (spec/cluster/controller/transition.mu:107)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -3334,18 +3355,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:121 */
+/** spec/cluster/controller/transition.mu:125 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:154 */
+/** spec/cluster/controller/transition.mu:158 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:158:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:158:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:162:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:162:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -3353,7 +3374,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:190)
+ * (spec/cluster/controller/transition.mu:194)
  */
 function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
@@ -3363,14 +3384,14 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:197:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:201:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:198:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:202:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:196:7',
+        'spec/cluster/controller/transition.mu:200:7',
       ),
     })
   }
@@ -3379,7 +3400,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:286)
+ * (spec/cluster/controller/transition.mu:293)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -3389,16 +3410,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:290 */
+/** spec/cluster/controller/transition.mu:297 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:292:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:299:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:295:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:302:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -3410,7 +3431,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:301)
+ * (spec/cluster/controller/transition.mu:308)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3577,201 +3598,205 @@ const sites: readonly Site[] = [
   /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 89, column: 7, text: 'backlog := {}', field: 'backlog' },
   /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 91, column: 10, text: 'not aborted', reason: 'actions are in flight' },
   /* 138 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 94, column: 11, text: 'next != []' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 114, column: 5, text: 'due := {}', field: 'due' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 141 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 126, column: 21, text: 'isFull(h)' },
-  /* 142 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 126, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 143 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 134, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 144 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 136, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 145 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 139, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 145, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 148 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 151 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 163, column: 11, text: 'unblockedLasting() != {}' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 219, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
-  /* 155 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 222, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 157 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
-  /* 159 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 227, column: 8, text: 'awaitingNodes and ringProtocol >= membersFirstProtocol' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 7, text: 'steps := fencingMembersFirst(steps, cib)', field: 'steps' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 230, column: 8, text: 'awaitingNodes' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 231, column: 8, text: 'away != {}' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 232, column: 8, text: 'ringProtocol >= unfencingProtocol' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 44, text: 'steps := stoppingSurvivorsFirst(steps, cib)', field: 'steps' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 234, column: 8, text: 'not urgent' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 239, column: 8, text: 'doubted != {}' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'not partial' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'not urgent' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 242, column: 8, text: 'not urgent' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 252, column: 10, text: 'vacant[ticket] and not done' },
-  /* 187 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 254, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 44, text: 'partial := true', field: 'partial' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 255, column: 8, text: 'ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps)' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 7, text: 'partial := true', field: 'partial' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 258, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 43, text: 'partial := true', field: 'partial' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 8, text: 'ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work)' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 7, text: 'partial := true', field: 'partial' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 7, text: 'partial := true', field: 'partial' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'not urgent' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 270, column: 8, text: 'ringProtocol >= timelyExpiryProtocol' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 47, text: 'nextExpiry := nextExpiryIn(transition.work)', field: 'nextExpiry' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 273, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 274, column: 12, text: 'remotes != {}' },
-  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 205 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 310, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 313, column: 8, text: 'h in remotes' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'route != None' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 316, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 210 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 318, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 322, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 324, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 215 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 336, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 338, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 340, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 341, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 219 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 348, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 349, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 221 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 354, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 354, column: 74, text: 'partial := true', field: 'partial' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 360, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 363, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 225 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 363, column: 69, text: 'partial := true', field: 'partial' },
-  /* 226 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 367, column: 29, text: 'exposed' },
-  /* 227 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 367, column: 43, text: 'Some(h) == place()' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 372, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 229 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 374, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 375, column: 9, text: 'released := true', field: 'released' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 386, column: 8, text: 'Some(host) == place()' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 386, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 391, column: 8, text: 'Some(host) == place()' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 391, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 399, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 399, column: 42, text: 'partial := true', field: 'partial' },
-  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 400, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 238 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 402, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 404, column: 9, text: 'partial := true', field: 'partial' },
-  /* 240 */ { kind: 'assign', file, line: 197, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 241 */ { kind: 'assign', file, line: 198, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 242 */ { kind: 'assign', file, line: 200, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 26, column: 5, text: 'members := {}', field: 'members' },
-  /* 244 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 31, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'members := all', field: 'members' },
-  /* 246 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 247 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 248 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 8, text: 'not established' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 250 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 251 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 8, text: 'self in keys(reports)' },
-  /* 253 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 254 */ { kind: 'where', file, line: 207, column: 41, text: 'theirs == ring and from in members' },
-  /* 255 */ { kind: 'assign', file, line: 208, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 256 */ { kind: 'if', file, line: 209, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 257 */ { kind: 'if', file, line: 210, column: 12, text: 'members subset keys(reports)' },
-  /* 258 */ { kind: 'where', file, line: 212, column: 44, text: 'theirs == ring' },
-  /* 259 */ { kind: 'assign', file, line: 212, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 260 */ { kind: 'where', file, line: 213, column: 40, text: 'theirs == ring' },
-  /* 261 */ { kind: 'assign', file, line: 213, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 262 */ { kind: 'where', file, line: 214, column: 28, text: 'from in keys(reports)' },
-  /* 263 */ { kind: 'assign', file, line: 214, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 264 */ { kind: 'where', file, line: 215, column: 42, text: 'from in keys(reports)' },
-  /* 265 */ { kind: 'assign', file, line: 215, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 266 */ { kind: 'where', file, line: 220, column: 35, text: 'done and from in keys(reports)' },
-  /* 267 */ { kind: 'assign', file, line: 221, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 268 */ { kind: 'if', file, line: 222, column: 12, text: 'from == self' },
-  /* 269 */ { kind: 'assign', file, line: 222, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 270 */ { kind: 'where', file, line: 224, column: 42, text: 'theirs == ring' },
-  /* 271 */ { kind: 'where', file, line: 225, column: 42, text: 'theirs == ring' },
-  /* 272 */ { kind: 'if', file, line: 225, column: 63, text: 'fencer == self' },
-  /* 273 */ { kind: 'where', file, line: 228, column: 30, text: 'from in keys(reports)' },
-  /* 274 */ { kind: 'where', file, line: 238, column: 35, text: 'done' },
-  /* 275 */ { kind: 'where', file, line: 239, column: 34, text: 'done' },
-  /* 276 */ { kind: 'where', file, line: 240, column: 28, text: 'not unfencingFailed' },
-  /* 277 */ { kind: 'assign', file, line: 241, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 278 */ { kind: 'where', file, line: 245, column: 28, text: 'from in keys(reports)' },
-  /* 279 */ { kind: 'assign', file, line: 246, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 280 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
-  /* 281 */ { kind: 'where', file, line: 250, column: 42, text: 'theirs == ring' },
-  /* 282 */ { kind: 'if', file, line: 250, column: 63, text: 'fencer == self' },
-  /* 283 */ { kind: 'where', file, line: 253, column: 30, text: 'from in keys(reports)' },
-  /* 284 */ { kind: 'if', file, line: 255, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
-  /* 285 */ { kind: 'assign', file, line: 258, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 286 */ { kind: 'where', file, line: 260, column: 42, text: 'theirs == ring' },
-  /* 287 */ { kind: 'assign', file, line: 261, column: 23, text: 'partial := true', field: 'partial' },
-  /* 288 */ { kind: 'assign', file, line: 263, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 289 */ { kind: 'assign', file, line: 264, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 290 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 291 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 294 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 295 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 298 */ { kind: 'when', file, line: 284, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 299 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 300 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
-  /* 301 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 302 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 34, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 304 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'phase == Acting' },
-  /* 307 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 309 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 99, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 313 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 314 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 320 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 321 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 326 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 327 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 330 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 83, column: 8, text: 'isExpiryDue(reading.utc)' },
-  /* 331 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 85, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 49, column: 10, text: 'phase == Acting and ringProtocol >= backOffProtocol', reason: 'a new ring gets a transition anyway' },
-  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 99, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 10, text: 'size(absent) >= size(members)' },
+  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 5, text: 'due := {}', field: 'due' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 119, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 143 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 130, column: 21, text: 'isFull(h)' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 130, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 145 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 138, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 140, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 143, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 149, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
+  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 153 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 167, column: 11, text: 'unblockedLasting() != {}' },
+  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 188, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 223, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 226, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 231, column: 8, text: 'awaitingNodes and ringProtocol >= membersFirstProtocol' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 7, text: 'steps := fencingMembersFirst(steps, cib)', field: 'steps' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 234, column: 8, text: 'awaitingNodes' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 235, column: 8, text: 'away != {}' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 236, column: 8, text: 'ringProtocol >= unfencingProtocol' },
+  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 7, text: 'steps := stoppingSurvivorsFirst(unfencingOnlyWithQuorum(steps, transition.work), cib)', field: 'steps' },
+  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 238, column: 10, text: 'urgent' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 19, text: 'steps := withoutEarlyUnfencing(steps, cib)', field: 'steps' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'not urgent' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'doubted != {}' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 247, column: 8, text: 'not partial' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 8, text: 'not urgent' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 249, column: 8, text: 'not urgent' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'vacant[ticket] and not done' },
+  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 261, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 44, text: 'partial := true', field: 'partial' },
+  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 8, text: 'ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps)' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 7, text: 'partial := true', field: 'partial' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 43, text: 'partial := true', field: 'partial' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work)' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 7, text: 'partial := true', field: 'partial' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 7, text: 'partial := true', field: 'partial' },
+  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 273, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 274, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
+  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 276, column: 8, text: 'not urgent' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 277, column: 8, text: 'ringProtocol >= timelyExpiryProtocol' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 47, text: 'nextExpiry := nextExpiryIn(transition.work)', field: 'nextExpiry' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 281, column: 12, text: 'remotes != {}' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 320, column: 8, text: 'h in remotes' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 323, column: 8, text: 'route != None' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 330, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 343, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 345, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 348, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 355, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 356, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 361, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 361, column: 74, text: 'partial := true', field: 'partial' },
+  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 367, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 370, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 370, column: 69, text: 'partial := true', field: 'partial' },
+  /* 230 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 374, column: 29, text: 'exposed' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 374, column: 43, text: 'Some(h) == place()' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 379, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 381, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 382, column: 9, text: 'released := true', field: 'released' },
+  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 393, column: 8, text: 'Some(host) == place()' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 393, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 398, column: 8, text: 'Some(host) == place()' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 398, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 406, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 406, column: 42, text: 'partial := true', field: 'partial' },
+  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 407, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 242 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 409, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 411, column: 9, text: 'partial := true', field: 'partial' },
+  /* 244 */ { kind: 'assign', file, line: 197, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 245 */ { kind: 'assign', file, line: 198, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 246 */ { kind: 'assign', file, line: 200, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 26, column: 5, text: 'members := {}', field: 'members' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 31, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'members := all', field: 'members' },
+  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 8, text: 'not established' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 254 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 8, text: 'self in keys(reports)' },
+  /* 257 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 258 */ { kind: 'where', file, line: 207, column: 41, text: 'theirs == ring and from in members' },
+  /* 259 */ { kind: 'assign', file, line: 208, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 260 */ { kind: 'if', file, line: 209, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 261 */ { kind: 'if', file, line: 210, column: 12, text: 'members subset keys(reports)' },
+  /* 262 */ { kind: 'where', file, line: 212, column: 44, text: 'theirs == ring' },
+  /* 263 */ { kind: 'assign', file, line: 212, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 264 */ { kind: 'where', file, line: 213, column: 40, text: 'theirs == ring' },
+  /* 265 */ { kind: 'assign', file, line: 213, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 266 */ { kind: 'where', file, line: 214, column: 28, text: 'from in keys(reports)' },
+  /* 267 */ { kind: 'assign', file, line: 214, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 268 */ { kind: 'where', file, line: 215, column: 42, text: 'from in keys(reports)' },
+  /* 269 */ { kind: 'assign', file, line: 215, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 270 */ { kind: 'where', file, line: 220, column: 35, text: 'done and from in keys(reports)' },
+  /* 271 */ { kind: 'assign', file, line: 221, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 272 */ { kind: 'if', file, line: 222, column: 12, text: 'from == self' },
+  /* 273 */ { kind: 'assign', file, line: 222, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 274 */ { kind: 'where', file, line: 224, column: 42, text: 'theirs == ring' },
+  /* 275 */ { kind: 'where', file, line: 225, column: 42, text: 'theirs == ring' },
+  /* 276 */ { kind: 'if', file, line: 225, column: 63, text: 'fencer == self' },
+  /* 277 */ { kind: 'where', file, line: 228, column: 30, text: 'from in keys(reports)' },
+  /* 278 */ { kind: 'where', file, line: 238, column: 35, text: 'done' },
+  /* 279 */ { kind: 'where', file, line: 239, column: 34, text: 'done' },
+  /* 280 */ { kind: 'where', file, line: 240, column: 28, text: 'not unfencingFailed' },
+  /* 281 */ { kind: 'assign', file, line: 241, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 282 */ { kind: 'where', file, line: 245, column: 28, text: 'from in keys(reports)' },
+  /* 283 */ { kind: 'assign', file, line: 246, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 284 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
+  /* 285 */ { kind: 'where', file, line: 250, column: 42, text: 'theirs == ring' },
+  /* 286 */ { kind: 'if', file, line: 250, column: 63, text: 'fencer == self' },
+  /* 287 */ { kind: 'where', file, line: 253, column: 30, text: 'from in keys(reports)' },
+  /* 288 */ { kind: 'if', file, line: 255, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
+  /* 289 */ { kind: 'assign', file, line: 258, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 290 */ { kind: 'where', file, line: 260, column: 42, text: 'theirs == ring' },
+  /* 291 */ { kind: 'assign', file, line: 261, column: 23, text: 'partial := true', field: 'partial' },
+  /* 292 */ { kind: 'assign', file, line: 263, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 293 */ { kind: 'assign', file, line: 264, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 294 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 299 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 302 */ { kind: 'when', file, line: 284, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 303 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 304 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
+  /* 305 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 306 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 34, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'phase == Acting' },
+  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 313 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 99, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 330 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 334 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 83, column: 8, text: 'isExpiryDue(reading.utc)' },
+  /* 335 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 85, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 49, column: 10, text: 'phase == Acting and ringProtocol >= backOffProtocol', reason: 'a new ring gets a transition anyway' },
+  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3923,7 +3948,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '14d0d7186f0d10249ecc496b59703444f7bb17b2db539bbee590ad29034fe66f',
+  hash: 'fbc6373ab2326b0a409417d435072f42b04aec018dde43e200cc8aaed9f88a45',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

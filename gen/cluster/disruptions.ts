@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '9008221dc4536ce538b00b79393d4c24f25a86f27b0a5b8d7d6e3d186b25d8d4',
+  hash: 'f7731c66c6ec4ae59df8e80882503db1ad62f977aa7a7987e5ca70cee11331d4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '20f16961c221c65b27c4992fde120566abdd15b5606222ebf94103de9a30da28',
+  hash: 'c889148722226416a883ef7cdc8fe2070a4e0440cf7ca931062e1d3bdd66c693',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -22,7 +22,6 @@ import {
   put,
   size,
   subset,
-  toList,
   toSet,
   union,
   without,
@@ -722,7 +721,7 @@ function onSwitchingOn(x: FencerWork, { nodes }: SwitchingOn): void {
   state.postponed = x.wrote(53, intersect(state.postponed, nodes))
 }
 
-/** spec/cluster/fencer/split-levels.mu:36 */
+/** spec/cluster/fencer/split-levels.mu:37 */
 function onFencedBy(x: FencerWork, { fencer, node, succeeded }: FencedBy): void {
   const { self, state } = x
   if (!x.asked(54, get(state.undoing, node) !== null)) return x.refuse(54) // this node has switched off no supply
@@ -1112,7 +1111,10 @@ function noteSupply(x: FencerWork, node: NodeId, done2: boolean): void {
         state.undoing,
         node,
         alter(attempt, {
-          calls: toList(union(toSet(earlier), setOf<Call>([restore]))),
+          calls: concat(
+            new List<Call>(attempt.calls.items.filter(c => includes(earlier, c) || same(c, restore))),
+            new List<Call>(earlier.items.filter(c2 => !includes(attempt.calls, c2))),
+          ),
           fallbacks: List.of<List<Call>>(),
           void: true,
           deserted: true,
@@ -1121,15 +1123,15 @@ function noteSupply(x: FencerWork, node: NodeId, done2: boolean): void {
     )
   } else if (x.asked(
     14,
-    !done2 && same(itemAt(attempt.calls, 0, 'spec/cluster/fencer/split-levels.mu:31:28'), restore),
+    !done2 && same(itemAt(attempt.calls, 0, 'spec/cluster/fencer/split-levels.mu:32:28'), restore),
   )) {
     state.attempts = x.wrote(
       15,
       put(
         state.attempts,
         node,
-        alter(valueAt(state.attempts, node, 'spec/cluster/fencer/split-levels.mu:32:7'), {
-          request: alter(valueAt(state.attempts, node, 'spec/cluster/fencer/split-levels.mu:32:7').request, {
+        alter(valueAt(state.attempts, node, 'spec/cluster/fencer/split-levels.mu:33:7'), {
+          request: alter(valueAt(state.attempts, node, 'spec/cluster/fencer/split-levels.mu:33:7').request, {
             succeeded: union(attempt.request.succeeded, setOf<Call>([leftOff(restore.device)])),
           }),
         }),
@@ -1487,9 +1489,9 @@ const sites: readonly Site[] = [
   /* 10 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 57, column: 7, text: 'queried := queried - { proposal }', field: 'queried' },
   /* 11 */ { kind: 'when', file: 'spec/cluster/fencer/split-levels.mu', line: 22, column: 10, text: 'attempt.request.needsConsent and restore in attempt.calls', reason: 'the level does not switch the device on again' },
   /* 12 */ { kind: 'if', file: 'spec/cluster/fencer/split-levels.mu', line: 23, column: 8, text: 'done and attempt.calls[0].action == "off"' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 25, column: 7, text: 'undoing[node] := attempt with { calls: toList(toSet(earlier) + { restore }), fallbacks: [], void: true, deserted: true }', field: 'undoing' },
-  /* 14 */ { kind: 'if', file: 'spec/cluster/fencer/split-levels.mu', line: 31, column: 15, text: 'not done and attempt.calls[0] == restore' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 32, column: 7, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { leftOff(restore.device) }', field: 'attempts' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 25, column: 7, text: 'undoing[node] := attempt with { calls: [c for c in attempt.calls where c in earlier or c == restore] + [c for c in earlier where c not in attempt.calls], fallbacks: [], void: true, deserted: true }', field: 'undoing' },
+  /* 14 */ { kind: 'if', file: 'spec/cluster/fencer/split-levels.mu', line: 32, column: 15, text: 'not done and attempt.calls[0] == restore' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 33, column: 7, text: 'attempts[node].request.succeeded := attempt.request.succeeded + { leftOff(restore.device) }', field: 'attempts' },
   /* 16 */ { kind: 'when', file, line: 173, column: 10, text: 'request.action != "on" and no c in request.succeeded: c.action == "off"', reason: 'the call has to complete' },
   /* 17 */ { kind: 'if', file, line: 178, column: 8, text: 'attempts[node].held' },
   /* 18 */ { kind: 'assign', file, line: 179, column: 5, text: 'attempts[node].held := false', field: 'attempts' },
@@ -1528,10 +1530,10 @@ const sites: readonly Site[] = [
   /* 51 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 76, column: 35, text: 'wanted[node].succeeded := {}', field: 'wanted' },
   /* 52 */ { kind: 'if', file: 'spec/cluster/fencer/switching-on.mu', line: 79, column: 10, text: 'node in wanted' },
   /* 53 */ { kind: 'assign', file: 'spec/cluster/fencer/switching-on.mu', line: 81, column: 5, text: 'postponed := postponed & nodes', field: 'postponed' },
-  /* 54 */ { kind: 'when', file: 'spec/cluster/fencer/split-levels.mu', line: 37, column: 10, text: 'get(undoing, node) is Some(attempt)', reason: 'this node has switched off no supply' },
-  /* 55 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 38, column: 5, text: 'undoing := undoing - { node }', field: 'undoing' },
-  /* 56 */ { kind: 'when', file: 'spec/cluster/fencer/split-levels.mu', line: 40, column: 10, text: 'calls != [] and fencer != self and node not in attempts', reason: 'nothing is left for this node to do' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 41, column: 5, text: 'attempts[node] := attempt', field: 'attempts' },
+  /* 54 */ { kind: 'when', file: 'spec/cluster/fencer/split-levels.mu', line: 38, column: 10, text: 'get(undoing, node) is Some(attempt)', reason: 'this node has switched off no supply' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 39, column: 5, text: 'undoing := undoing - { node }', field: 'undoing' },
+  /* 56 */ { kind: 'when', file: 'spec/cluster/fencer/split-levels.mu', line: 41, column: 10, text: 'calls != [] and fencer != self and node not in attempts', reason: 'nothing is left for this node to do' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/split-levels.mu', line: 42, column: 5, text: 'attempts[node] := attempt', field: 'attempts' },
   /* 58 */ { kind: 'assign', file, line: 144, column: 5, text: 'wanted := {}', field: 'wanted' },
   /* 59 */ { kind: 'assign', file, line: 145, column: 5, text: 'queried := {}', field: 'queried' },
   /* 60 */ { kind: 'assign', file, line: 146, column: 5, text: 'postponed := {}', field: 'postponed' },
@@ -1631,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'b457ebd2d6895a137272852503c83373127f150065d4d014cdc1d565deb210ab',
+  hash: 'e9e72ce16381f3c34f4df14a6548bec62951cec64f2b8b1add3ef2c1133d746d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -4,23 +4,28 @@ import type { NodeId } from '../../src/core/machine.ts'
 import {
   alter,
   dropKeys,
+  emptyMap,
   emptySet,
-  given,
   has,
+  includes,
   keepKeys,
   mapValues,
   meets,
   merge,
   pairs,
+  put,
   size,
+  valuesOf,
   without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
 import { type Report, booleanValue } from '../cluster/messages.ts'
 import { type Own, busy, nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
-import { type Step, hostOf, probedResource, withPredecessors, withSuccessors } from '../cluster/steps.ts'
+import { activeIn } from '../cluster/peers.ts'
+import { type Step, probedResource, withPredecessors, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History } from '../policy/cib.ts'
+import type { Work_ } from '../policy/state.ts'
 import { type Value, emptyContext, merged, textValue } from '../policy/values.ts'
 
 /**
@@ -34,24 +39,24 @@ import { type Value, emptyContext, merged, textValue } from '../policy/values.ts
 const file = 'spec/cluster/rejoining.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** The scheduler takes this value for a node that has not been unfenced. (spec/cluster/rejoining.mu:14) */
+/** The scheduler takes this value for a node that has not been unfenced. (spec/cluster/rejoining.mu:16) */
 export function survivorMark(): Value {
   return alter(booleanValue(false), { text: '0' })
 }
 
-/** spec/cluster/rejoining.mu:16 */
+/** spec/cluster/rejoining.mu:18 */
 export function asSurvivor(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', survivorMark())
 }
 
-/** spec/cluster/rejoining.mu:17 */
+/** spec/cluster/rejoining.mu:19 */
 export function isSurvivor(own: Own): boolean {
   return textValue(merged(own.transient, emptyContext), '#node-unfenced', '') === '0'
 }
 
 /**
  * The members that another member has seen fenced: with their present daemon, or with an earlier one since their last boot. A new daemon
- * reports that possibility by marking itself. (spec/cluster/rejoining.mu:21)
+ * reports that possibility by marking itself. (spec/cluster/rejoining.mu:23)
  */
 export function fencedSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
   return setOf<NodeId>(
@@ -59,44 +64,100 @@ export function fencedSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<N
       ([n, report]) => !report.departed &&
         reports.values.some(
           r => has(r.absences, n) &&
-            size(valueAt(r.absences, n, '27:29').active) === 0 &&
-            (isSurvivor(report.own) || valueAt(r.absences, n, '27:87').seq >= report.since)
+            size(valueAt(r.absences, n, '29:29').active) === 0 &&
+            (isSurvivor(report.own) || valueAt(r.absences, n, '29:87').seq >= report.since)
         )
     ).map(([n, report]) => n),
   )
 }
 
 /**
+ * The restarted members of a quorate ring whose fencing may have been forgotten, because the daemons that saw it have restarted too.
+ * (spec/cluster/rejoining.mu:33)
+ */
+export function doubtfulSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
+  const restarted = setOf<NodeId>(
+    pairs(reports).filter(([n, report]) => isSurvivor(report.own) && !report.departed).map(([n, report]) => n),
+  )
+  return size(restarted) > 1 || dropKeys(reports, restarted).values.every(report2 => report2.fresh)
+    ? restarted
+    : emptySet<NodeId>()
+}
+
+/** The host of each unfencing step. (spec/cluster/rejoining.mu:39) */
+export function unfencingsIn(steps: SortedMap<number, Step>): SortedMap<number, number> {
+  let hosts: SortedMap<number, number> = emptyMap<number, number>()
+  for (const [id, s] of pairs(steps)) {
+    const it = s.deed
+    if (it.kind === 'Fences' && it.action === 'on') {
+      const { host: h } = it
+      hosts = put(hosts, id, h)
+    } else {}
+  }
+  return hosts
+}
+
+/** spec/cluster/rejoining.mu:46 */
+export function mayRunResources(cib: Cib, h: number): boolean {
+  return busy(itemAt(cib.nodes, h, '46:51')) || size(activeIn(nodeHistoryOf(itemAt(cib.nodes, h, '46:91')))) !== 0
+}
+
+/**
+ * A ring without quorum cannot know whether the others have fenced it. Its nodes probe and stop their resources without unfencing.
+ * (spec/cluster/rejoining.mu:49)
+ */
+export function unfencingOnlyWithQuorum(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+  if (work.options.quorate || work.options.policy === 'Ignore') {
+    return steps
+  }
+  const held = setOf<number>(
+    pairs(unfencingsIn(steps)).filter(
+      ([id, h]) => isSurvivor(nodeHistoryOf(itemAt(work.cib.nodes, h, '54:36'))) || mayRunResources(work.cib, h)
+    ).map(([id, h]) => id),
+  )
+  return size(held) === 0 ? steps : mapValues(dropKeys(steps, held), s => alter(s, { after: without(s.after, held) }))
+}
+
+/**
+ * An urgent transition does not wait for a survivor's probes, so its graph may lack the stops that have to precede the unfencing.
+ * (spec/cluster/rejoining.mu:60)
+ */
+export function withoutEarlyUnfencing(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
+  const early = setOf<number>(
+    pairs(unfencingsIn(steps)).filter(
+      ([id, h]) => isSurvivor(nodeHistoryOf(itemAt(cib.nodes, h, '64:36'))) && mayRunResources(cib, h)
+    ).map(([id, h]) => id),
+  )
+  return dropKeys(steps, withSuccessors(steps, early))
+}
+
+/**
+ * The fencing that a ring without a majority requests. If two halves each unfenced themselves while they fenced the other, both could
+ * stay connected. Each therefore completes its unfencing first. (spec/cluster/rejoining.mu:71)
+ */
+export function unfencingFirst(
+  actions: SortedMap<number, string>,
+  absent: SortedSet<number>,
+): SortedMap<number, string> {
+  return includes(valuesOf(actions), 'on') ? dropKeys(actions, absent) : actions
+}
+
+/**
  * The stops that precede a survivor's unfencing do not wait for the probes that follow it. `readySteps` would break that cycle by
- * unfencing first. An urgent transition does not wait for operations in flight, so it leaves out the unfencing of a busy survivor.
- * (spec/cluster/rejoining.mu:32)
+ * unfencing first. (spec/cluster/rejoining.mu:76)
  */
 export function stoppingSurvivorsFirst(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   const unfencing = setOf<number>(
-    pairs(steps).filter(
-      ([id, s]) => given(
-        s.deed,
-        it =>
-          it.kind === 'Fences'
-            ? it.action === 'on' && isSurvivor(nodeHistoryOf(itemAt(cib.nodes, it.host, '37:75')))
-            : false,
-      )
-    ).map(([id, s]) => id),
+    pairs(unfencingsIn(steps)).filter(([id, h]) => isSurvivor(nodeHistoryOf(itemAt(cib.nodes, h, '77:88')))).map(
+      ([id, h]) => id
+    ),
   )
   if (size(unfencing) === 0) {
     return steps
   }
   const probes = setOf<number>(
-    pairs(steps).filter(([id2, s2]) => probedResource(s2) !== null && meets(s2.after, unfencing)).map(
-      ([id2, s2]) => id2
-    ),
+    pairs(steps).filter(([id2, s]) => probedResource(s) !== null && meets(s.after, unfencing)).map(([id2, s]) => id2),
   )
-  const freed = mapValues(steps, s3 => alter(s3, { after: without(s3.after, probes) }))
-  const early = setOf<number>(
-    pairs(keepKeys(steps, unfencing)).filter(
-      ([id3, s4]) => !s4.begun && busy(itemAt(cib.nodes, hostOf(s4) ?? 0, '44:78'))
-    ).map(([id3, s4]) => id3),
-  )
-  const ordered = merge(steps, keepKeys(freed, withPredecessors(freed, unfencing)))
-  return dropKeys(ordered, withSuccessors(ordered, early))
+  const freed = mapValues(steps, s2 => alter(s2, { after: without(s2.after, probes) }))
+  return merge(steps, keepKeys(freed, withPredecessors(freed, unfencing)))
 }

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '8291b7604dc3ab21727b1a20d26abe4ca2e618ee8a31f0783e144e72731fd33d',
+  hash: '7b94715dcbb4bdd3255e7d06f913260c74a3fefdf282464c0e5789f95b6af73c',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '8b62af367b3612436d8712ec8688e85cd77cd35025b3f9e8ff562773db9e367e',
+  hash: '1a9879e03c5d39b0378dccd8adea4344912d3107f348ee69f1eaf167cc6b5b57',
   config: settings.fields,
   phases: [],
   state: rules.state,

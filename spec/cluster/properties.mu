@@ -8,8 +8,7 @@
 ///   operator confirms the fencing of a node only if it is off, and unfences a node only if it runs no resources.
 /// - A device that isolates a node without resetting it says so: by `automatic` or `on_target`, by the lack of `on`, by
 ///   `pcmk_reboot_action=off`, or by `provides=unfencing`. An agent's own `reboot` resets the node. An isolated node is reset before it
-///   rejoins if it runs a resource that is unmanaged or that its state folder has not recorded, or if no member remembers its fencing
-///   (see `cluster/rejoining`).
+///   rejoins if it runs a resource that is unmanaged or that its state folder has not recorded (see `cluster/rejoining`).
 /// - A call of `on` has no effect after its timeout. If its caller is lost, a daemon that has consented to the call is in each ring that
 ///   fences the same target until then (see `cluster/fencer/consent`).
 /// - A machine that the nodelist no longer has is off before the other nodes restart (see `cluster/identity`).
@@ -117,6 +116,8 @@ monitor ChangesKept {
 /// rejoined the cluster since it was fenced.
 signal Isolated(machine: Node)
 signal Reconnected(machine: Node, clean: bool)
+/// A ring without a majority unfences one of its members, which may undo a concurrent fencing by the other nodes. `once` still applies.
+signal Contested(machine: Node)
 
 monitor FencedIsOff {
   state {
@@ -140,6 +141,9 @@ monitor FencedIsOff {
   }
   on PoweredOn(machine) at node { off := off - { machine } }
   on Isolated(machine) at node { isolated := isolated + { machine } }
+  on Contested(machine) at node {
+    survivors := { n: alive - { machine } for n, alive in survivors }
+  }
   on Reconnected(machine, clean) at node {
     assert staysIsolated: clean or machine not in confined
     isolated := isolated - { machine }

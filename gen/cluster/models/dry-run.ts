@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '0f0230f0c4e14436aca13df916144716adce4cfb00f696788fde18c1d28bf5d0',
+  hash: '1cd75a8d365db432a4f7a7f4e5557dd7beddd71152b01eed83b37565634e6e22',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '86d848779d8315f038e1df3d8f58f0e7e9bbf382d8ea9bd382733e99fb366b22',
+  hash: '6a8519021901be2d21de481d9ded1e32172f7ac825541186ed4551d41dc68469',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '7160b79524715405f4b3dafdf2626d57d4bb9f14d7a09a8884ab9425c44cbff2',
+  hash: '700d31511578b71cc7584ea5648dfc0bc7793826aee6a8f855f25d2ac4f54bfa',
   config: settings.fields,
   phases: [],
   state: rules.state,

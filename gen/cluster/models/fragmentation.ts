@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '242f64e15091a021d78b8c29878ca6fc4e99a2ec1a8220b0d4b0f523baeb0e1a',
+  hash: 'bcff816e29be680e394906b187e59fc42f65e0e6efbd398f02e762666b1f3ec8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '5f7d31b905232388647d8a0f48bf1ff8d77780897b248e846d39a10907f59039',
+  hash: '4e2f0d77317308b24e050e0724d562684e66c837afb48887d3890232b632473b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '054040b3d96a6ea01822463f1248930bb61e987ed2b1f41054f1090de4f3cd02',
+  hash: 'd9486018e655fd4fbd6575de6ae1ad2465170ed1bf0b24c874a8f45a349b4aa6',
   config: settings.fields,
   phases: [],
   state: rules.state,

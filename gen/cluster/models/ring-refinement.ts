@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '8740d39f8ccbcba566ba5eb6a8e7713929f25b27940cdb2c425b7b35728e0477',
+  hash: '9f81f699da5cdd4fc47bddb98a5d0870eebe11b2928378f193d741e91a001cdb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'e18d423c9a946e687a64816842b09379a8a53a5d11ed4e152ceb22106d5567b3',
+  hash: '5130de5c0edbd5d3aba9afbc8e8c6dad4319850189d8d91f002d7f8448d0a9f6',
   config: settings.fields,
   phases: [],
   state: rules.state,

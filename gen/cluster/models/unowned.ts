@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '0309ad1808a7677976f142cf5182bbd3b5f63b75f0ccadf6c76da660f40ac76e',
+  hash: '64292022a84cdd2ab95c5813a7a14f1a3118ba667f005f1a85869f19120cd289',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '5171ca6662bffb1f8b15c1fd89a30773c88d418d3a6d7bbe59c2c442f4702563',
+  hash: '044870297e9cd0dae07bf2765f9358fde91bcc079d4c5ec84c08dc0f073babf8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '3f97a6738c2ddc0611b9c868d472266f6f79b63b64b12f245d060027c61deb90',
+  hash: 'e08d195acd1b8b48f4211228b1306054c5475528b0019ed3deb6502cc6a5f9b4',
   config: settings.fields,
   phases: [],
   state: rules.state,

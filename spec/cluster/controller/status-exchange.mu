@@ -13,7 +13,7 @@ use cluster/calendar: datedParameters
 use cluster/outcomes: emptyHistory, isConfigured, withPendingOperation, withOutdatedParameters
 use cluster/migration: migratable
 use policy/unpack/options: usesUnfencing
-use cluster/rejoining: asSurvivor, fencedSurvivors
+use cluster/rejoining: asSurvivor, doubtfulSurvivors, fencedSurvivors
 use cluster/versions: unfencingProtocol
 use cluster/peers: absenceOf, isClean, fromAbsences, asShutDown, asFenced, asOnline
 use cluster/messages: SequenceNumber, Replica, MemberStatus, Announce, Synchronized, Serving, Execute,
@@ -106,9 +106,9 @@ part of Controller {
     }
   }
 
-  /// Marks the members that were fenced without a reset, and probes the resources that their previous daemons have left.
+  /// Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
   routine admitSurvivors() {
-    for n in fencedSurvivors(reports) {
+    for n in fencedSurvivors(reports) + (if quorum() then doubtfulSurvivors(reports) else {}) {
       reports[n].own := asSurvivor(reports[n].own)
       if n == self { own := asSurvivor(own) }
       for job in reports[n].unprobed {

@@ -26,12 +26,12 @@ use cluster/ticket-loss: afterOpposites, fencingMembersFirst, assumingActive, as
   withoutWaitingStarts
 use cluster/versions: oppositesProtocol, fencedOppositeProtocol, membersFirstProtocol, notifiesOnceProtocol,
   reloadFollowsProtocol, demotedProbeProtocol, timelyExpiryProtocol, identityProtocol, unfencingProtocol
-use cluster/rejoining: stoppingSurvivorsFirst
+use cluster/rejoining: stoppingSurvivorsFirst, unfencingFirst, unfencingOnlyWithQuorum, withoutEarlyUnfencing
 use cluster/recheck: nextExpiryIn
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
   ProtocolAgreed, CancelRecurring, Drain, RemotesSettled, booleanValue, nodesBeingRebooted, withTransientAttributes,
-  shutdownBarrierId
+  shutdownBarrierId, ringNodesOf
 
 part of Controller {
   on ProtocolAgreed(protocol) { ringProtocol := protocol }
@@ -95,7 +95,11 @@ part of Controller {
       for id in next { admit(id) }
       next := takeReady()
     }
-    let actions = fencingIn(steps & index.fences)
+    var actions = fencingIn(steps & index.fences)
+    if size(actions) > 1 and ringProtocol >= unfencingProtocol {
+      let absent = replica.cluster.hosts & (ringNodesOf(replica.cluster) - members)
+      if size(absent) >= size(members) { actions := unfencingFirst(actions, toSet(values(absent))) }
+    }
     requestFencing({ n: requestFor(h, actions[h]) for n, h in replica.cluster.hosts where h in keys(actions) })
   }
 
@@ -229,7 +233,10 @@ part of Controller {
     }
     if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
     if away != {} { steps := independentOf(steps, transition.work, away) }
-    if ringProtocol >= unfencingProtocol { steps := stoppingSurvivorsFirst(steps, cib) }
+    if ringProtocol >= unfencingProtocol {
+      steps := stoppingSurvivorsFirst(unfencingOnlyWithQuorum(steps, transition.work), cib)
+      if urgent { steps := withoutEarlyUnfencing(steps, cib) }
+    }
     let count = size(steps)
     if not urgent {
       steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)

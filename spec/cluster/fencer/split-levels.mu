@@ -23,7 +23,8 @@ part of Fencer {
     if done and attempt.calls[0].action == "off" {
       let earlier = if node in undoing and undoing[node].topology == attempt.topology then undoing[node].calls else []
       undoing[node] := attempt with {
-        calls: toList(toSet(earlier) + { restore }),
+        calls: [c for c in attempt.calls where c in earlier or c == restore]
+          + [c for c in earlier where c not in attempt.calls],
         fallbacks: [],
         void: true,
         deserted: true

@@ -72,7 +72,7 @@ describe('a model as a TLA+ module', () => {
     // All of these run the controller's machines, or have clocks.
     const ofFaults = [
       ['cluster', 'combined-faults edits fragmentation attributes migration fence-history watchdog unowned'],
-      ['cluster', 'configuration-changes leases ordinary-day remote-fencing time'],
+      ['cluster', 'configuration-changes leases life-cycle ordinary-day remote-fencing time'],
       ['ticket', 'registry registry-floating convergence site-outages'],
     ]
       .flatMap(([folder, names]) => names.split(' ').map(name => `${folder}/models/${name}`))

@@ -15,7 +15,7 @@ describe('nodes of the ring', () => {
     expect(names(cib(trial('web')).replace('<nodes/>', ''))).toEqual(['alpha', 'beta'])
     expect(names(cib('', '<nodes><node id="7" uname="beta"/></nodes>'))).toEqual(['alpha', 'beta'])
   })
-  test('are found by their ids or names, wherever the CIB has them', () => {
+  test('are found by their ids or names, and an entry that the nodelist lacks is dropped', () => {
     const { hosts, cib: read } = clusterIn(
       cib('', '<nodes><node id="9" uname="other"/><node id="2" uname="b"/><node id="x" uname="alpha"/></nodes>'),
     )
@@ -23,7 +23,7 @@ describe('nodes of the ring', () => {
       [1, 'alpha'],
       [2, 'beta'],
     ])
-    expect(read.nodes.size).toBe(3)
+    expect(read.nodes.size).toBe(2)
   })
 })
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
-import { shippedSpec } from './spec.ts'
+import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
 import { request } from './system.ts'
 
 const spec = await shippedSpec()
@@ -19,12 +19,17 @@ const pairs = (set, id, values) =>
     .join('')}</${set}>`
 const device = (id, kind, parameters = {}, meta = {}) =>
   `<primitive id="${id}" class="stonith" type="fence_simulated_${kind}">${pairs('instance_attributes', `${id}-i`, { ip: id, ...parameters })}${pairs('meta_attributes', `${id}-m`, meta)}</primitive>`
+const dummy = id => `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy"/>`
 const both = (...given) => device('left', ...given) + device('right', ...given)
 
 /** Three nodes with a level of the storage switches `left` and `right`. The resource web prefers a3. */
-async function play(devices, faults, { constraints = '', wiring = {}, requests = [] } = {}) {
+async function play(
+  devices,
+  faults,
+  { constraints = '', wiring = {}, requests = [], web = dummy('web'), machines = spec } = {},
+) {
   const cib = `<cib validate-with="pacemaker-3.7"><configuration><crm_config/><nodes/>
-    <resources>${devices}<primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/><primitive id="other" class="ocf" provider="heartbeat" type="Dummy"/></resources>
+    <resources>${devices}${web}${dummy('other')}</resources>
     <constraints><rsc_location id="home" rsc="web" node="a3" score="100"/><rsc_location id="away" rsc="other" node="a1" score="100"/><rsc_order id="order" first="web" then="other"/>${constraints}</constraints>
     <fencing-topology><fencing-level id="level" target-pattern="a." index="1" devices="left,right"/></fencing-topology>
     </configuration></cib>`
@@ -39,7 +44,7 @@ async function play(devices, faults, { constraints = '', wiring = {}, requests =
         )
       })
   }
-  const trial = drawTrial({ spec, setup: { sites: [{ conf, cib, switches }], summary: '' } }, seed)
+  const trial = drawTrial({ spec: machines, setup: { sites: [{ conf, cib, switches }], summary: '' } }, seed)
   const { violation } = await runSchedule({ ...trial, observe }, faults, line => lines.push(line))
   const calls = lines.flatMap(line => {
     const [, time, call] = /([\d.]+)s .*\b((?:on|off) of a3 by \w+)/.exec(line) ?? []
@@ -75,15 +80,44 @@ test.each(['sigstop', 'kill'])('a node that returns from %s stops its resource b
   expect(log).toMatch(/a3: \[is isolated.*a3: \[web is no longer active.*a3: \[is reconnected.*a3: \[web is active/s)
 })
 
-test('a returning node is not unfenced early for the urgent probe of a resource without its ticket', async () => {
-  const shop = '<primitive id="shop" class="ocf" provider="heartbeat" type="Dummy"/>'
-  const constraints = '<rsc_ticket id="ticket" rsc="shop" ticket="t"/>'
-  const { violation, log } = await play(both('automatic', {}, provides) + shop, [{ ...freeze, kind: 'kill' }], {
-    constraints,
-  })
+const killed = { ...freeze, kind: 'kill' }
+const returns = {
+  'without quorum': [[killed, { at: 40_000, kind: 'partition', on: ['a3'], ms: 70_000 }]],
+  'to daemons that have forgotten its fencing': [[killed, { ...killed, at: 44_000, on: ['a1', 'a2'], ms: 1000 }]],
+  'while a ticket is missing': [
+    [killed],
+    {
+      constraints: '<rsc_ticket id="needs" rsc="shop" ticket="T" loss-policy="stop"/>',
+      web: dummy('web') + dummy('shop'),
+    },
+  ],
+}
+const unfencesEarly = log => /a3: \[is isolated.*?(on of a3|a3: \[web is no longer active)/s.exec(log)[1] === 'on of a3'
+const playReturn = (name, machines) =>
+  play(both('automatic', {}, provides), returns[name][0], { ...returns[name][1], machines })
+
+test.each(Object.keys(returns))('an isolated node that returns %s stops its resource first', async name => {
+  const { violation, log } = await playReturn(name)
   expect(violation).toBeUndefined()
-  expect(log).toMatch(/a3: \[web is no longer active.*on of a3 by left/s)
+  expect(unfencesEarly(log)).toBe(false)
+  expect(log).toMatch(/a3: \[is isolated.*a3: \[web is no longer active.*a3: \[is reconnected/s)
 })
+
+test('without the rules for these returns, each unfences a node that runs the resource', async () => {
+  const changes = [
+    { from: 'unfencingOnlyWithQuorum(steps, transition.work)', to: 'steps' },
+    { from: 'if quorum() then doubtfulSurvivors', to: 'if false then doubtfulSurvivors' },
+    { from: 'withoutEarlyUnfencing(steps, cib)', to: 'steps' },
+  ]
+  const like = (await simulatedMutants()).find(one => one.machine.name === 'Controller')
+  const machines = await mutatedSpec({ ...like, decl: { ...like.decl, changes } })
+  for (const name of Object.keys(returns).slice(0, 2))
+    expect(unfencesEarly((await playReturn(name, machines)).log), name).toBe(true)
+  // In this trial an urgent transition plans no stop that would delay the unfencing.
+  const urgent = drawTrial({ spec: machines }, 861_297)
+  expect((await runSchedule(urgent, urgent.faults)).violation?.property).toBe('once')
+  expect((await runSchedule(drawTrial({ spec }, 861_297), urgent.faults)).violation).toBeUndefined()
+}, 300_000)
 
 test('a daemon that restarts before it is fenced keeps its resource running', async () => {
   const { violation, log } = await play(both('automatic', { pcmk_delay_base: 9 }, provides), [

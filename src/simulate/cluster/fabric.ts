@@ -2,7 +2,7 @@ import type { Job } from '../../../gen/cluster/outcomes.ts'
 import { instanceOf } from '../../runtime/resources/operations.ts'
 import { inMaintenance, membersAt } from './daemon-state.ts'
 import { bothSupplies, type Supply } from './setup.ts'
-import { folders, type Machine, report, setPower, type World } from './world.ts'
+import { folders, isRunning, type Machine, report, setPower, type World } from './world.ts'
 
 /** The time after which the operator attends to a machine that is still isolated. */
 const repairDelay = 45_000
@@ -48,6 +48,9 @@ export function closePath(world: World, target: Machine, path: Supply): void {
 }
 
 export function openPath(world: World, target: Machine, path: Supply, hasRejoined: boolean): void {
+  const ring = membersAt(target)?.size ?? 0
+  if (hasRejoined && 2 * ring <= (target.site?.machines.length ?? 0) && ring > 0)
+    report(world, target, { kind: 'Contested', machine: target.nodeid })
   const wasIsolated = isIsolated(target)
   target.closedPaths.delete(path)
   if (!wasIsolated) return
@@ -65,9 +68,13 @@ export function sharesRing(caller: Machine, target: Machine): boolean {
   return membersAt(caller)?.has(target.nodeid) === true
 }
 
-/** The operator resets a machine that the cluster has not unfenced, and then opens its ports. */
+/** The operator resets a machine that the cluster has not unfenced, and then opens its ports. Its daemon gets a chance first. */
 function repair(world: World, target: Machine): void {
   if (!isIsolated(target)) return
+  if (target.site?.unfences && !isRunning(target, 'node')) {
+    world.clock.at(world.clock.now() + repairDelay, () => repair(world, target))
+    return
+  }
   setPower(world, target, false)
   for (const path of bothSupplies) openPath(world, target, path, false)
 }
