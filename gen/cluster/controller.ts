@@ -270,14 +270,19 @@ import {
 } from '../cluster/progress.ts'
 import { isRecheckDue, nextExpiryIn } from '../cluster/recheck.ts'
 import {
+  type ResetUnproven,
+  ResetUnprovenShape,
   asSurvivor,
   doubtfulSurvivors,
   fencedSurvivors,
   isSurvivor,
+  probingBeforeUnfencing,
   stoppingSurvivorsFirst,
   unfencingFirst,
   unfencingOnlyWithQuorum,
+  withProbeFirst,
   withoutEarlyUnfencing,
+  withoutProbeFirst,
 } from '../cluster/rejoining.ts'
 import { comparisonsDue } from '../cluster/reload.ts'
 import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
@@ -559,6 +564,8 @@ export interface ControllerState {
   readonly inherited: SortedMap<Job, boolean>
   /** The machine has not been reset since some of them were active. */
   readonly survived: boolean
+  /** `ResetUnproven` has come, and has not been reported yet. */
+  readonly resetUnproven: boolean
   /**
    * The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see `withoutConsumedFields`).
    */
@@ -668,6 +675,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     own: emptyHistory,
     inherited: emptyMap<Job, boolean>(),
     survived: false,
+    resetUnproven: false,
     reports: emptyMap<NodeId, Report>(),
     fenced: emptySet<NodeId>(),
     released: false,
@@ -720,6 +728,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     own: state.own,
     inherited: state.inherited,
     survived: state.survived,
+    resetUnproven: state.resetUnproven,
     reports: state.reports,
     fenced: state.fenced,
     released: state.released,
@@ -861,6 +870,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('StateSetAside', () => (x, { body }) => onStateSetAside(x, body as StateSetAside))
+    .with('ResetUnproven', () => x => onResetUnproven(x))
     .with('AllKnowSatellites', () => x => onAllKnowSatellites(x))
     .with('QuorumChanged', () => (x, { body }) => onQuorumChanged(x, body as QuorumChanged))
     .with('enough', () => match<ControllerPhase, Reaction<ControllerWork>>(phase)
@@ -935,23 +945,23 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:195 */
+/** spec/cluster/controller.mu:197 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:196 */
+/** spec/cluster/controller.mu:198 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(244, probes)
-  state.survived = x.wrote(245, sameBoot)
+  state.inherited = x.wrote(249, probes)
+  state.survived = x.wrote(250, sameBoot)
 }
 
-/** spec/cluster/controller.mu:200 */
+/** spec/cluster/controller.mu:202 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(246, alter(state.replica, { cluster }))
+  state.replica = x.wrote(251, alter(state.replica, { cluster }))
 }
 
 /**
@@ -961,15 +971,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(247, emptySet<NodeId>())
+  state.members = x.wrote(252, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:29 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(248, installed)
-  state.members = x.wrote(249, all)
+  state.ring = x.wrote(253, installed)
+  state.members = x.wrote(254, all)
 }
 
 /**
@@ -980,7 +990,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    250,
+    255,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -988,7 +998,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(251, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(256, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -996,52 +1006,58 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster/controller/status-exchange.mu:51 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(252, !established)) {
-    state.seen = x.wrote(253, emptyMap<NodeId, number>())
+  if (x.asked(257, !established)) {
+    state.seen = x.wrote(258, emptyMap<NodeId, number>())
   }
 }
 
 /** spec/cluster/controller/status-exchange.mu:55 */
+function onResetUnproven(x: ControllerWork): void {
+  const { state } = x
+  state.resetUnproven = x.wrote(259, true)
+}
+
+/** spec/cluster/controller/status-exchange.mu:57 */
 function onAllKnowSatellites(x: ControllerWork): void {
   sendStatusReport(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:128 */
+/** spec/cluster/controller/status-exchange.mu:134 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(254, now !== state.quorate)) return x.refuse(254) // the value is unchanged
-  state.quorate = x.wrote(255, now)
-  if (x.asked(256, has(keysOf(state.reports), self))) {
+  if (!x.asked(260, now !== state.quorate)) return x.refuse(260) // the value is unchanged
+  state.quorate = x.wrote(261, now)
+  if (x.asked(262, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:189 */
+/** spec/cluster/controller/status-exchange.mu:195 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    257,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:190:18'),
-  )) return x.refuse(257)
+    263,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:196:18'),
+  )) return x.refuse(263)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:205)
+ * (spec/cluster/controller.mu:207)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(258, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(259, put(state.reports, from2, report))
-        if (x.asked(260, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(264, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(265, put(state.reports, from2, report))
+        if (x.asked(266, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(261, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(267, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1049,38 +1065,38 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(262, same(theirs2, state.ring))) {
-        state.carried = x.wrote(263, put(state.carried, from2, carryover))
+      if (x.asked(268, same(theirs2, state.ring))) {
+        state.carried = x.wrote(269, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs3, resources } = msg
-      if (x.asked(264, same(theirs3, state.ring))) {
-        state.doubts = x.wrote(265, union(state.doubts, resources))
+      if (x.asked(270, same(theirs3, state.ring))) {
+        state.doubts = x.wrote(271, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(266, has(keysOf(state.reports), from2))) {
+      if (x.asked(272, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          267,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '214:53'), { quorate: now })),
+          273,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '216:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(268, has(keysOf(state.reports), from2))) {
+      if (x.asked(274, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          269,
+          275,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '215:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '216:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '217:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '218:9').own, job, ending),
             }),
           ),
         )
@@ -1089,18 +1105,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(270, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(276, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          271,
+          277,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '221:9'), {
+            alter(valueAt(state.reports, from2, '223:9'), {
               absences: put(
-                valueAt(state.reports, from2, '221:9').absences,
+                valueAt(state.reports, from2, '223:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '221:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '223:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1108,23 +1124,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(272, from2 === self)) {
-          state.fenced = x.wrote(273, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(278, from2 === self)) {
+          state.fenced = x.wrote(279, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs4, node: node2 } = msg
-      if (x.asked(274, same(theirs4, state.ring))) {
+      if (x.asked(280, same(theirs4, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs5, fencer } = msg
-      if (x.asked(275, same(theirs5, state.ring))) {
-        if (x.asked(276, fencer === self)) {
+      if (x.asked(281, same(theirs5, state.ring))) {
+        if (x.asked(282, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1132,7 +1148,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(277, has(keysOf(state.reports), from2))) {
+      if (x.asked(283, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1151,7 +1167,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:235)
+ * (spec/cluster/controller.mu:237)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1163,21 +1179,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(278, done2)) {
+      if (x.asked(284, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(279, done3)) {
+      if (x.asked(285, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(280, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(281, true)
+      if (x.asked(286, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(287, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1189,10 +1205,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(282, has(keysOf(state.reports), from2))) {
+      if (x.asked(288, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          283,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '246:9'), { quorate: now })),
+          289,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '248:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1200,15 +1216,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(284, same(theirs, state.ring))) {
+      if (x.asked(290, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(285, same(theirs2, state.ring))) {
-        if (x.asked(286, fencer === self)) {
+      if (x.asked(291, same(theirs2, state.ring))) {
+        if (x.asked(292, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1216,7 +1232,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(287, has(keysOf(state.reports), from2))) {
+      if (x.asked(293, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
@@ -1224,13 +1240,13 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        288,
+        294,
         size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2) || isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
       }
       state.replica = x.wrote(
-        289,
+        295,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1239,18 +1255,18 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(290, same(theirs3, state.ring))) {
+      if (x.asked(296, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'PromotionDue') {
-      state.partial = x.wrote(291, true)
+      state.partial = x.wrote(297, true)
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(292, false)
-      state.fresh = x.wrote(293, false)
+      state.waits = x.wrote(298, false)
+      state.fresh = x.wrote(299, false)
       break matched
     }
     {
@@ -1269,12 +1285,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    294,
+    300,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(294)
-  state.own = x.wrote(295, afterResult(x, state.own, job, ending))
+  )) return x.refuse(300)
+  state.own = x.wrote(301, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1284,46 +1300,46 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(296, done2 && action !== 'on')) {
-    state.fenced = x.wrote(297, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(302, done2 && action !== 'on')) {
+    state.fenced = x.wrote(303, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(298, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(304, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(299, has(state.rebooting, node) && has(state.members, node))) return x.refuse(299)
+  if (!x.asked(305, has(state.rebooting, node) && has(state.members, node))) return x.refuse(305)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(300, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(306, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(301, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(307, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:283)
+ * (spec/cluster/controller.mu:285)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(302, size(state.members) !== 0 && self === min(state.members, '284:36'))) return x.refuse(302)
+  if (!x.asked(308, size(state.members) !== 0 && self === min(state.members, '286:36'))) return x.refuse(308)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:287 */
+/** spec/cluster/controller.mu:289 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1343,7 +1359,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(303, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(309, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1354,21 +1370,21 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(304, !has(online(x), node2))) {
+      if (x.asked(310, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(305, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(311, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(306, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(312, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1388,7 +1404,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(307, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(313, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1396,16 +1412,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:83 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(308, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(314, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    309,
+    315,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(310, state.phase === 'Acting')) {
+  if (x.asked(316, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1413,18 +1429,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:89 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(311, !same(written, state.attributes))) return x.refuse(311) // nothing has changed
+  if (!x.asked(317, !same(written, state.attributes))) return x.refuse(317) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(312, written)
+  state.attributes = x.wrote(318, written)
   // the first transition on this ring will use them
-  if (!x.asked(313, state.phase === 'Acting')) return x.refuse(313)
+  if (!x.asked(319, state.phase === 'Acting')) return x.refuse(319)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(314, completing)
+  state.restarting = x.wrote(320, completing)
   afterEvent(x)
 }
 
@@ -1443,7 +1459,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
   state.replica = x.wrote(
-    315,
+    321,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1464,9 +1480,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(316, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(322, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(317, true)
+  state.held = x.wrote(323, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1477,10 +1493,10 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(318, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(318)
+  if (!x.asked(324, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(324)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
   state.replica = x.wrote(
-    319,
+    325,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1496,7 +1512,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      320,
+      326,
       hostOf(
         valueAt(
           state.steps,
@@ -1509,7 +1525,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(321, true)
+  state.held = x.wrote(327, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1520,11 +1536,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    322,
+    328,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    323,
+    329,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1548,19 +1564,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(324, state.held || !same(without2, state.unheard))) return x.refuse(324)
-  if (x.asked(325, !same(without2, state.unheard))) {
+  if (!x.asked(330, state.held || !same(without2, state.unheard))) return x.refuse(330)
+  if (x.asked(331, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(326, false)
-  state.unheard = x.wrote(327, without2)
+  state.held = x.wrote(332, false)
+  state.unheard = x.wrote(333, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(328, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(328) // the request is not a shutdown
+  if (!x.asked(334, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(334) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1573,7 +1589,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(329, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(335, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1586,7 +1602,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(330, id === shutdownBarrierId)) return x.refuse(330) // the answer is for the runtime
+  if (!x.asked(336, id === shutdownBarrierId)) return x.refuse(336) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1594,7 +1610,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:71 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(331, state.phase === 'Acting')) {
+  if (x.asked(337, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1603,12 +1619,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(332, state.phase === 'Acting' && self === senior(x))) return x.refuse(332)
+  if (!x.asked(338, state.phase === 'Acting' && self === senior(x))) return x.refuse(338)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    333,
+    339,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1616,15 +1632,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )) {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
-  if (x.asked(334, isExpiryDue(x, reading.utc))) {
+  if (x.asked(340, isExpiryDue(x, reading.utc))) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    335,
+    341,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(335)
+  )) return x.refuse(341)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1656,14 +1672,14 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
   // a new ring gets a transition anyway
-  if (!x.asked(336, state.phase === 'Acting' && state.ringProtocol >= backOffProtocol)) return x.refuse(336)
+  if (!x.asked(342, state.phase === 'Acting' && state.ringProtocol >= backOffProtocol)) return x.refuse(342)
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
-/** spec/cluster/controller/transition.mu:37 */
+/** spec/cluster/controller/transition.mu:38 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.ringProtocol = x.wrote(337, protocol)
+  state.ringProtocol = x.wrote(343, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:35 */
@@ -1679,7 +1695,7 @@ function suspend(x: ControllerWork): void {
 /**
  * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
  * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
- * (spec/cluster/controller/status-exchange.mu:59)
+ * (spec/cluster/controller/status-exchange.mu:61)
  */
 function sendStatusReport(x: ControllerWork): void {
   const { state } = x
@@ -1690,45 +1706,49 @@ function sendStatusReport(x: ControllerWork): void {
     state.own = x.wrote(6, asSurvivor(state.own))
   }
   state.survived = x.wrote(7, false)
-  if (x.asked(8, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(9, state.ring.seq)
+  if (x.asked(8, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+    state.own = x.wrote(9, withProbeFirst(state.own, false))
+    state.resetUnproven = x.wrote(10, false)
+  }
+  if (x.asked(11, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(12, state.ring.seq)
   }
   state.seen = x.wrote(
-    10,
+    13,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      11,
+      14,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:68:48')),
-              'spec/cluster/controller/status-exchange.mu:68:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:74:48')),
+              'spec/cluster/controller/status-exchange.mu:74:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(12, emptySet<NodeId>())
+  state.fenced = x.wrote(15, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:72:74')) &&
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:78:74')) &&
         tracksSurvivors(x)
     ).map(([n2, h2]) => n2),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:76:13').peer !== null
+      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:82:13').peer !== null
     ).map(
       ([n3, h3]) => [
         n3,
-        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:74:20'), get(state.asOf, n3) ?? 0),
+        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:80:20'), get(state.asOf, n3) ?? 0),
       ] as const
     ),
   )
@@ -1745,7 +1765,7 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(13, size(state.doubted) !== 0)) {
+  if (x.asked(16, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
@@ -1759,14 +1779,14 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:99)
+ * (spec/cluster/controller/status-exchange.mu:105)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(14, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(15, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(16, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    if (x.asked(17, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(18, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(19, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
@@ -1774,7 +1794,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
- * (spec/cluster/controller/status-exchange.mu:110)
+ * (spec/cluster/controller/status-exchange.mu:116)
  */
 function admitSurvivors(x: ControllerWork): void {
   const { self, state } = x
@@ -1783,44 +1803,47 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      17,
+      20,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:112:7'), {
-          own: asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:112:36').own),
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:118:7'), {
+          own: withProbeFirst(
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:118:51').own),
+            true,
+          ),
         }),
       ),
     )
-    if (x.asked(18, n === self)) {
-      state.own = x.wrote(19, asSurvivor(state.own))
+    if (x.asked(21, n === self)) {
+      state.own = x.wrote(22, withProbeFirst(asSurvivor(state.own), true))
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:114:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:120:18').unprobed.items) {
       state.reports = x.wrote(
-        20,
+        23,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:115:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:121:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:115:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:121:48').own,
               job,
             ),
           }),
         ),
       )
-      if (x.asked(21, n === self)) {
-        state.inherited = x.wrote(22, dropKeys(state.inherited, setOf<Job>([job])))
-        state.own = x.wrote(23, withPendingOperation(state.own, job))
+      if (x.asked(24, n === self)) {
+        state.inherited = x.wrote(25, dropKeys(state.inherited, setOf<Job>([job])))
+        state.own = x.wrote(26, withPendingOperation(state.own, job))
         x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
       }
     }
     state.reports = x.wrote(
-      24,
+      27,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:122:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:128:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -1830,40 +1853,40 @@ function admitSurvivors(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:135)
+ * (spec/cluster/controller/status-exchange.mu:141)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(25, 'Acting')
-  if (x.asked(26, tracksSurvivors(x))) {
+  x.become(28, 'Acting')
+  if (x.asked(29, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(27, has(state.members, n))) {
+    if (x.asked(30, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:141:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:141:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:147:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:147:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:142:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:148:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:142:9',
+          'spec/cluster/controller/status-exchange.mu:148:9',
         ),
       })
     } else {
       state.seen = x.wrote(
-        28,
+        31,
         put(
           state.seen,
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:144:20',
+            'spec/cluster/controller/status-exchange.mu:150:20',
           ),
         ),
       )
@@ -1872,47 +1895,47 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:146:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:152:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:147:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:153:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:148:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:154:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:145:9',
+          'spec/cluster/controller/status-exchange.mu:151:9',
         ),
       })
     }
   }
-  state.asOf = x.wrote(29, state.seen)
-  state.doubted = x.wrote(30, state.doubts)
-  state.doubts = x.wrote(31, emptySet<string>())
+  state.asOf = x.wrote(32, state.seen)
+  state.doubted = x.wrote(33, state.doubts)
+  state.doubts = x.wrote(34, emptySet<string>())
   cib = alter(cib, {
-    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:155:16'),
+    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:161:16'),
   })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:157:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:163:51'),
     ),
   })
   state.replica = x.wrote(
-    32,
+    35,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   state.waits = x.wrote(
-    33,
+    36,
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(34, state.waits)) {
+  if (x.asked(37, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(35, false)
+    state.fresh = x.wrote(38, false)
   }
   state.reports = x.wrote(
-    36,
+    39,
     mapValues(state.reports, (r6, n2) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n2))),
   )
   adoptCarryover(x)
@@ -1922,19 +1945,19 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:181)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:187)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    37,
+    40,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(38, quorum(x))) {
+  if (x.asked(41, quorum(x))) {
     state.replica = x.wrote(
-      39,
+      42,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
@@ -1945,19 +1968,19 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:274) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:276) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    40,
+    43,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '275:56'), now),
-            '275:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '277:56'), now),
+            '277:5',
           ),
         }),
       }),
@@ -1973,9 +1996,9 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(41, has(keysOf(state.reports), from2))) {
+    if (x.asked(44, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        42,
+        45,
         put(
           state.reports,
           from2,
@@ -1993,7 +2016,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   } else {
     setHostHistory(x, h, afterResult(x, hostHistory(x, h), job, notBackdated(x, job, ending)))
     state.replica = x.wrote(
-      43,
+      46,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -2006,17 +2029,17 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:30:52'))
     )
     finish(x, mine)
-    if (x.asked(44, size(mine) !== 0 && !failed(job, ending))) {
+    if (x.asked(47, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:33:53')))
     }
-    if (x.asked(45, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(48, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(46, from2 === self)) {
-        state.own = x.wrote(47, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      if (x.asked(49, from2 === self)) {
+        state.own = x.wrote(50, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
     if (x.asked(
-      48,
+      51,
       job.task === 'demote' &&
         historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable' &&
         !state.steps.values.some(s => stopsOn(s, job, h)),
@@ -2024,18 +2047,18 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       abortTransition(x, 'a demotion has replaced a reload')
     }
     if (x.asked(
-      49,
+      52,
       job.task === 'migrate_from' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable',
     )) {
-      if (x.asked(50, state.ringProtocol >= reloadFollowsProtocol)) {
-        state.partial = x.wrote(51, true)
+      if (x.asked(53, state.ringProtocol >= reloadFollowsProtocol)) {
+        state.partial = x.wrote(54, true)
       } else {
         abortTransition(x, 'a migration has replaced a reload')
       }
     }
     // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(52, job.task !== 'notify')) return
-    if (x.asked(53, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
+    if (!x.asked(55, job.task !== 'notify')) return
+    if (x.asked(56, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
       abortTransition(x, 'an operation had an unexpected result')
     }
   }
@@ -2061,7 +2084,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
     state.lasting = x.wrote(
-      54,
+      57,
       union(
         union(state.lasting, next),
         setOf<number>(
@@ -2072,17 +2095,17 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(55, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
+  if (!x.asked(58, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    56,
+    59,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(57, !state.stale)) {
-    state.doubted = x.wrote(58, without(state.doubted, names))
+  if (x.asked(60, !state.stale)) {
+    state.doubted = x.wrote(61, without(state.doubted, names))
   }
 }
 
@@ -2092,12 +2115,12 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(59, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(60, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  state.fenced = x.wrote(62, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(63, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:85:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    61,
+    64,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -2117,12 +2140,12 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(62, alive || size(over) === 0)) {
+  if (x.asked(65, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(63, node === self)) {
+  if (x.asked(66, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
@@ -2133,7 +2156,7 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    64,
+    67,
     has(keysOf(state.fencing), node) &&
       valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:107:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
@@ -2148,20 +2171,20 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(65, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(68, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
-  setHostHistory(x, h, withUnfencedMark(hostHistory(x, h)))
+  setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(66, node === self)) {
-    state.own = x.wrote(67, withUnfencedMark(state.own))
+  if (x.asked(69, node === self)) {
+    state.own = x.wrote(70, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(68, node === self)) {
+  if (x.asked(71, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -2169,11 +2192,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(69, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(72, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    70,
+    73,
     put(
       state.reports,
       fencer,
@@ -2214,12 +2237,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(71, has(nodes, self))) {
-    state.own = x.wrote(72, afterCleanup(state.own, cleanup, names))
+  if (x.asked(74, has(nodes, self))) {
+    state.own = x.wrote(75, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(73, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(76, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2244,9 +2267,9 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(74, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(77, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    75,
+    78,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -2263,7 +2286,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (!x.asked(76, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(79, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
@@ -2271,7 +2294,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        77,
+        80,
         put(
           state.reports,
           n,
@@ -2301,8 +2324,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(78, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(79, withStoppedInDoubt(state.own, names))
+  if (!x.asked(81, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(82, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2314,8 +2337,8 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(80, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(81, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(83, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(84, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2325,7 +2348,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      82,
+      85,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:158:58').name),
     )) {
@@ -2345,7 +2368,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:160:9',
         ),
       })
-    } else if (x.asked(83, has(keysOf(state.reports), n))) {
+    } else if (x.asked(86, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -2360,9 +2383,9 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(84, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(87, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      85,
+      88,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
@@ -2372,10 +2395,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         ),
       ),
     )
-    state.index = x.wrote(86, indexOf(state.steps))
+    state.index = x.wrote(89, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
-  state.replica = x.wrote(87, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
+  state.replica = x.wrote(90, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
 }
 
 /**
@@ -2386,13 +2409,13 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
   const satellites = satellitesOf(state.replica.cluster)
-  if (!x.asked(88, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
+  if (!x.asked(91, size(satellites) !== 0 || size(state.remotes) !== 0)) return // the cluster has no satellites
   const cib = state.replica.cluster.cib
   state.remotes = x.wrote(
-    89,
+    92,
     mapOf<number, NodeId>(pairs(keepKeys(state.replica.cluster.hosts, satellites)).map(([n, h]) => [h, n] as const)),
   )
-  state.held = x.wrote(90, true)
+  state.held = x.wrote(93, true)
   x.emit(Expecting$({
     kind: 'Expecting',
     satellites,
@@ -2410,7 +2433,7 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
 /** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
-  if (x.asked(91, has(state.remotes, host))) {
+  if (x.asked(94, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
       node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
@@ -2427,14 +2450,14 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, node)
   if (h === null) {
-    if (x.asked(92, node === self)) {
+    if (x.asked(95, node === self)) {
       x.emit(Drain$({ kind: 'Drain' }))
     }
   } else {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', booleanValue(true)))
     abortTransition(x, 'a node has asked to shut down')
-    if (!x.asked(93, node === self)) return // another node shuts down
-    state.own = x.wrote(94, withTransientValue(state.own, 'shutdown', booleanValue(true)))
+    if (!x.asked(96, node === self)) return // another node shuts down
+    state.own = x.wrote(97, withTransientValue(state.own, 'shutdown', booleanValue(true)))
     x.arm(escalation, delay(patience(x), 'spec/cluster/controller/shutdown.mu:30:9'))
   }
 }
@@ -2442,7 +2465,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
 /** spec/cluster/controller/time.mu:45 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(95, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
+  if (!x.asked(98, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
   x.emit(Announce$({
     kind: 'Announce',
     word: CarriedOver$({
@@ -2457,11 +2480,11 @@ function sendCarryover(x: ControllerWork): void {
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
-  state.time = x.wrote(96, adopted.time)
-  state.locks = x.wrote(97, adopted.locks)
-  state.carried = x.wrote(98, emptyMap<NodeId, Carryover>())
+  state.time = x.wrote(99, adopted.time)
+  state.locks = x.wrote(100, adopted.locks)
+  state.carried = x.wrote(101, emptyMap<NodeId, Carryover>())
   state.replica = x.wrote(
-    99,
+    102,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: atClusterTime(x, state.replica.cluster.cib) }),
     }),
@@ -2473,15 +2496,15 @@ function adoptCarryover(x: ControllerWork): void {
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
-  if (!x.asked(100, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
-  state.awaitingTime = x.wrote(101, calendarOf(cib) !== null)
+  if (!x.asked(103, state.phase === 'Acting' && (calendarOf(cib) !== null || size(state.locks) !== 0))) return
+  state.awaitingTime = x.wrote(104, calendarOf(cib) !== null)
   requestReading(x)
 }
 
 /** spec/cluster/controller/time.mu:68 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
-  if (x.asked(102, self === senior(x))) {
+  if (x.asked(105, self === senior(x))) {
     x.emit(ReadClock$({ kind: 'ReadClock' }))
   }
 }
@@ -2493,11 +2516,11 @@ function requestReading(x: ControllerWork): void {
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
   const now = timeAfter(state.time, reading)
-  state.time = x.wrote(103, now)
-  state.awaitingTime = x.wrote(104, false)
-  state.locks = x.wrote(105, datedAt(state.locks, now.utc))
+  state.time = x.wrote(106, now)
+  state.awaitingTime = x.wrote(107, false)
+  state.locks = x.wrote(108, datedAt(state.locks, now.utc))
   unlock(x, expiredAt(state.replica.cluster.cib, state.locks, now.utc))
-  if (x.asked(106, isOutdatedAt(state.replica.cluster.cib, now))) {
+  if (x.asked(109, isOutdatedAt(state.replica.cluster.cib, now))) {
     reconfigure(x, state.replica.cluster, emptySet<string>())
   }
 }
@@ -2509,11 +2532,11 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
 function recordLocks(x: ControllerWork, work: Work_): void {
   const { state } = x
   const kept = locksAfter(work, state.replica.cluster.hosts, state.locks)
-  if (x.asked(107, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
-    state.partial = x.wrote(108, true)
+  if (x.asked(110, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
+    state.partial = x.wrote(111, true)
   }
-  state.locks = x.wrote(109, kept)
-  if (x.asked(110, state.locks.values.some(lock => lock.since === null))) {
+  state.locks = x.wrote(112, kept)
+  if (x.asked(113, state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
 }
@@ -2521,8 +2544,8 @@ function recordLocks(x: ControllerWork, work: Work_): void {
 /** spec/cluster/controller/time.mu:121 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(111, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(112, dropKeys(state.locks, names))
+  if (!x.asked(114, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(115, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
@@ -2532,7 +2555,7 @@ function unlock(x: ControllerWork, names: SortedSet<string>): void {
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(113, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(116, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -2549,7 +2572,7 @@ function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: Sort
  */
 function planPromotionRetry(x: ControllerWork, cib: Cib, work: Work_): void {
   const { self, state } = x
-  if (x.asked(114, has(state.armed, promotionPause))) {
+  if (x.asked(117, has(state.armed, promotionPause))) {
     x.cancel(promotionPause)
   }
   const counts = setOf<number>(
@@ -2559,7 +2582,7 @@ function planPromotionRetry(x: ControllerWork, cib: Cib, work: Work_): void {
         !(state.ringProtocol >= keepsPromotedProtocol && startsBesidePromoted(s.deed, work))
     ).map(s => failedPromotions(s.deed, cib)),
   )
-  if (!x.asked(115, size(counts) !== 0)) return // no further transition would promote an instance
+  if (!x.asked(118, size(counts) !== 0)) return // no further transition would promote an instance
   const pause = itemAt(
     promotionPauses,
     min(
@@ -2568,9 +2591,9 @@ function planPromotionRetry(x: ControllerWork, cib: Cib, work: Work_): void {
     ),
     'spec/cluster/controller/promotion-retries.mu:40:17',
   )
-  if (x.asked(116, pause === 0 || state.ringProtocol < backOffProtocol)) {
-    state.partial = x.wrote(117, true)
-  } else if (x.asked(118, self === min(state.members, 'spec/cluster/controller/promotion-retries.mu:43:23'))) {
+  if (x.asked(119, pause === 0 || state.ringProtocol < backOffProtocol)) {
+    state.partial = x.wrote(120, true)
+  } else if (x.asked(121, self === min(state.members, 'spec/cluster/controller/promotion-retries.mu:43:23'))) {
     x.arm(
       promotionPause,
       delay(
@@ -2583,41 +2606,41 @@ function planPromotionRetry(x: ControllerWork, cib: Cib, work: Work_): void {
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:41)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:42)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(119, true)
-  state.onlyNotified = x.wrote(120, false)
-  state.restarting = x.wrote(121, emptySet<number>())
+  state.stale = x.wrote(122, true)
+  state.onlyNotified = x.wrote(123, false)
+  state.restarting = x.wrote(124, emptySet<number>())
 }
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:48)
+ * (spec/cluster/controller/transition.mu:49)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    122,
+    125,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:49:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:50:28'),
       }),
     }),
   )
   advance(x)
   if (x.asked(
-    123,
+    126,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(124, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(127, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(125, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(128, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -2626,7 +2649,7 @@ function afterEvent(x: ControllerWork): void {
     state.members,
     !state.waits,
   )
-  if (x.asked(126, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(129, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -2634,47 +2657,47 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:79)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:80)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
   // the starting cluster still waits for its nodes
-  if (!x.asked(127, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(128, state.stale)) {
+  if (!x.asked(130, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(131, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(129, !state.held)) return // satellites have yet to report
-  if (!x.asked(130, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(131, state.stale && !underWay(x))) {
+  if (!x.asked(132, !state.held)) return // satellites have yet to report
+  if (!x.asked(133, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(134, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(132, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(135, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(133, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:86:5')
+  for (let turn = 0; x.asked(136, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:87:5')
     computeTransition(x)
   }
-  if (x.asked(134, state.stale)) {
-    state.due = x.wrote(135, emptySet<number>())
-    state.backlog = x.wrote(136, emptyMap<number, List<number>>())
+  if (x.asked(137, state.stale)) {
+    state.due = x.wrote(138, emptySet<number>())
+    state.backlog = x.wrote(139, emptyMap<number, List<number>>())
   }
-  if (!x.asked(137, !state.stale)) return // actions are in flight
+  if (!x.asked(140, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(138, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:94:5')
+  for (let turn2 = 0; x.asked(141, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:95:5')
     for (const id of next.items) {
       admit(x, id)
     }
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(139, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(142, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(140, size(absent) >= size(state.members))) {
+    if (x.asked(143, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -2684,7 +2707,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:103:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:104:39')),
         ] as const
       ),
     ),
@@ -2693,7 +2716,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:116)
+ * (spec/cluster/controller/transition.mu:117)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2702,13 +2725,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(141, emptySet<number>())
+  state.due = x.wrote(144, emptySet<number>())
   if (x.asked(
-    142,
+    145,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:119:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:120:71').begun
       ),
   )) {
     return next
@@ -2716,14 +2739,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:128) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:129) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:129:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:130:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(143, isFull(x, h))) {
-        state.backlog = x.wrote(144, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(146, isFull(x, h))) {
+        state.backlog = x.wrote(147, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2734,64 +2757,64 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:136) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:137) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:137:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:138:54'))
-  for (let turn = 0; x.asked(145, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:138:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:138:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:139:54'))
+  for (let turn = 0; x.asked(148, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:139:5')
     if (x.asked(
-      146,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:140:10')) &&
+      149,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:141:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:140:41'),
-          'spec/cluster/controller/transition.mu:140:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:141:41'),
+          'spec/cluster/controller/transition.mu:141:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:140:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:141:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    147,
+    150,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:147) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:148) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      148,
+      151,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:150:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:55')) !== 'notify',
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:150:55')) !== 'notify',
     )) {
-      state.onlyNotified = x.wrote(149, false)
+      state.onlyNotified = x.wrote(152, false)
     }
-    state.due = x.wrote(150, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(153, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      151,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:153:39')),
+      154,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:154:39')),
     )
-    state.steps = x.wrote(152, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(155, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:166)
+ * (spec/cluster/controller/transition.mu:167)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(153, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:167:5')
+  for (let turn = 0; x.asked(156, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:168:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2800,7 +2823,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:174)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:175)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -2811,7 +2834,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:179:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:180:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -2822,12 +2845,12 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:187)
+ * (spec/cluster/controller/transition.mu:188)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(154, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(155, requests)
+  if (!x.asked(157, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(158, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
@@ -2835,7 +2858,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
  * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
  * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
  * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:211)
+ * (spec/cluster/controller/transition.mu:212)
  */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
@@ -2854,190 +2877,193 @@ function computeTransition(x: ControllerWork): void {
       clearFailCount(x, h, name2)
     } else {}
   }
-  if (!x.asked(156, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
+  if (!x.asked(159, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
   const demoting = state.ringProtocol >= demotedProbeProtocol
   const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work, demoting)
   // nothing is urgent, so the aborted transition keeps its notifications
   if (!x.asked(
-    157,
+    160,
     !urgent || state.waits || pairs(next).some(([id, s2]) => id >= 0 && !same(s2.deed, Passes$({ kind: 'Passes' }))),
   )) return
-  state.stale = x.wrote(158, false)
-  state.restarting = x.wrote(159, emptySet<number>())
+  state.stale = x.wrote(161, false)
+  state.restarting = x.wrote(162, emptySet<number>())
   state.steps = x.wrote(
-    160,
+    163,
     state.ringProtocol >= oppositesProtocol ? withoutWaitingStarts(next, transition.work) : next,
   )
-  if (x.asked(161, state.waits && state.ringProtocol >= membersFirstProtocol)) {
-    state.steps = x.wrote(162, fencingMembersFirst(state.steps, cib))
+  if (x.asked(164, state.waits && state.ringProtocol >= membersFirstProtocol)) {
+    state.steps = x.wrote(165, fencingMembersFirst(state.steps, cib))
   }
-  if (x.asked(163, state.waits)) {
-    state.steps = x.wrote(164, withoutStartupFencing(state.steps, cib))
+  if (x.asked(166, state.waits)) {
+    state.steps = x.wrote(167, withoutStartupFencing(state.steps, cib))
   }
-  if (x.asked(165, size(away) !== 0)) {
-    state.steps = x.wrote(166, independentOf(state.steps, transition.work, away))
+  if (x.asked(168, size(away) !== 0)) {
+    state.steps = x.wrote(169, independentOf(state.steps, transition.work, away))
   }
-  if (x.asked(167, state.ringProtocol >= unfencingProtocol)) {
-    state.steps = x.wrote(168, stoppingSurvivorsFirst(unfencingOnlyWithQuorum(state.steps, transition.work), cib))
-    if (x.asked(169, urgent)) {
-      state.steps = x.wrote(170, withoutEarlyUnfencing(state.steps, cib))
-    }
+  if (x.asked(170, state.ringProtocol >= unfencingProtocol)) {
+    state.steps = x.wrote(171, stoppingSurvivorsFirst(unfencingOnlyWithQuorum(state.steps, transition.work), cib))
   }
   const count = size(state.steps)
-  if (x.asked(171, !urgent)) {
+  if (x.asked(172, state.ringProtocol >= unfencingProtocol)) {
+    state.steps = x.wrote(173, probingBeforeUnfencing(state.steps, cib))
+    if (x.asked(174, urgent)) {
+      state.steps = x.wrote(175, withoutEarlyUnfencing(state.steps, cib))
+    }
+  }
+  if (x.asked(176, !urgent)) {
     state.steps = x.wrote(
-      172,
+      177,
       probesFirst(state.steps, transition.work, probesMayFindActive(x), !state.unfencingFailed),
     )
   }
-  state.partial = x.wrote(173, urgent || size(state.steps) < count)
+  state.partial = x.wrote(178, urgent || size(state.steps) < count)
   const deferred = without(
     setOf<number>(all.values.map(s3 => s3.action)),
     setOf<number>(pairs(state.steps).filter(([id2, s4]) => id2 >= 0).map(([id2, s4]) => s4.action)),
   )
-  if (x.asked(174, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(175, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
+  if (x.asked(179, size(state.doubted) !== 0)) {
+    state.doubted = x.wrote(180, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
   }
-  if (x.asked(176, !state.partial)) {
-    state.steps = x.wrote(177, withReprobes(state.steps, transition.work, state.doubted))
+  if (x.asked(181, !state.partial)) {
+    state.steps = x.wrote(182, withReprobes(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(178, !urgent)) {
-    state.steps = x.wrote(179, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
+  if (x.asked(183, !urgent)) {
+    state.steps = x.wrote(184, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
   }
-  if (x.asked(180, !urgent)) {
-    state.steps = x.wrote(181, withTargetsPrepared(state.steps, transition.work))
+  if (x.asked(185, !urgent)) {
+    state.steps = x.wrote(186, withTargetsPrepared(state.steps, transition.work))
   }
-  state.exposed = x.wrote(182, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(183, indexOf(state.steps))
-  state.due = x.wrote(184, keysOf(state.steps))
-  state.backlog = x.wrote(185, emptyMap<number, List<number>>())
-  state.routes = x.wrote(186, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(187, unabortable(state.steps, transition.work))
+  state.exposed = x.wrote(187, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
+  state.index = x.wrote(188, indexOf(state.steps))
+  state.due = x.wrote(189, keysOf(state.steps))
+  state.backlog = x.wrote(190, emptyMap<number, List<number>>())
+  state.routes = x.wrote(191, routesOf(state.steps, transition.work))
+  state.lasting = x.wrote(192, unabortable(state.steps, transition.work))
   state.delays = x.wrote(
-    188,
+    193,
     mapOf<number, number>(
       transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
     ),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(189, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(190, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:259:10') && !done2)) {
+    state.vacant = x.wrote(194, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
+    if (x.asked(195, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:263:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  if (x.asked(191, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(192, true)
+  if (x.asked(196, handsOver(transition.work, state.steps))) {
+    state.partial = x.wrote(197, true)
   }
-  if (x.asked(193, state.ringProtocol >= fencedOppositeProtocol && handsOverByFencing(transition.work, state.steps))) {
-    state.partial = x.wrote(194, true)
+  if (x.asked(198, state.ringProtocol >= fencedOppositeProtocol && handsOverByFencing(transition.work, state.steps))) {
+    state.partial = x.wrote(199, true)
   }
-  if (x.asked(195, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(196, true)
+  if (x.asked(200, stopsSurplusInstance(transition))) {
+    state.partial = x.wrote(201, true)
   }
   if (x.asked(
-    197,
+    202,
     state.ringProtocol >= reloadFollowsProtocol && endsDanglingMigration(state.steps, transition.work),
   )) {
-    state.partial = x.wrote(198, true)
+    state.partial = x.wrote(203, true)
   }
-  if (x.asked(199, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
-    state.partial = x.wrote(200, true)
+  if (x.asked(204, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
+    state.partial = x.wrote(205, true)
   }
   planPromotionRetry(x, cib, transition.work)
   if (x.asked(
-    201,
+    206,
     state.partial && !urgent && size(state.index.fences) !== 0 && state.ringProtocol >= notifiesOnceProtocol,
   )) {
-    state.onlyNotified = x.wrote(202, state.steps.values.some(s6 => taskOf(s6) === 'notify'))
+    state.onlyNotified = x.wrote(207, state.steps.values.some(s6 => taskOf(s6) === 'notify'))
   }
-  if (x.asked(203, !urgent)) {
+  if (x.asked(208, !urgent)) {
     recordLocks(x, transition.work)
   }
-  if (x.asked(204, state.ringProtocol >= timelyExpiryProtocol)) {
-    state.nextExpiry = x.wrote(205, nextExpiryIn(transition.work))
+  if (x.asked(209, state.ringProtocol >= timelyExpiryProtocol)) {
+    state.nextExpiry = x.wrote(210, nextExpiryIn(transition.work))
   }
   const h2 = place(x)
   if (h2 === null) {
-    state.barred = x.wrote(206, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(207, size(state.remotes) !== 0)) {
+    state.barred = x.wrote(211, setOf<string>(cib.resources.items.map(r2 => r2.name)))
+    if (x.asked(212, size(state.remotes) !== 0)) {
       x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
     }
   } else {
-    state.barred = x.wrote(208, barredOn(transition.work, h2))
+    state.barred = x.wrote(213, barredOn(transition.work, h2))
     x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
   }
 }
 
 /**
  * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:314)
+ * (spec/cluster/controller/transition.mu:318)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:316:45').action
-  if (x.asked(209, job.task === 'start' && has(state.locks, job.name))) {
-    state.locks = x.wrote(210, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:320:45').action
+  if (x.asked(214, job.task === 'start' && has(state.locks, job.name))) {
+    state.locks = x.wrote(215, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(211, has(state.remotes, h))) {
+  if (x.asked(216, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(212, route !== null)) {
-    state.doubted = x.wrote(213, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(217, route !== null)) {
+    state.doubted = x.wrote(218, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(214, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(219, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        215,
+        220,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:326:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:330:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(216, h === place(x))) return // another node runs it
-  state.own = x.wrote(217, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(218, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(221, h === place(x))) return // another node runs it
+  state.own = x.wrote(222, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(223, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:337)
+ * (spec/cluster/controller/transition.mu:341)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:338:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:342:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:340:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:344:59'))
         : false,
   )
-  if (x.asked(219, hostOf(step) === null || unreachable)) {
+  if (x.asked(224, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(220, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(225, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      221,
+      226,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:347:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:351:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(222, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(227, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3050,15 +3076,15 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(223, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(224, withoutMonitor(state.own, job2))
+      if (!x.asked(228, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(229, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(225, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(226, true)
+      if (x.asked(230, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
+        state.partial = x.wrote(231, true)
       }
       clearFailCount(x, h3, name2)
       break matched
@@ -3067,17 +3093,17 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(227, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(228, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(229, true)
+      if (!x.asked(232, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (x.asked(233, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
+        state.partial = x.wrote(234, true)
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(230, state.exposed)) {
-        if (x.asked(231, h5 === place(x))) {
+      if (x.asked(235, state.exposed)) {
+        if (x.asked(236, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3087,23 +3113,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        232,
+        237,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:379:52')),
-                'spec/cluster/controller/transition.mu:379:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:383:52')),
+                'spec/cluster/controller/transition.mu:383:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(233, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(234, true)
+      if (!x.asked(238, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(239, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -3115,46 +3141,46 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:390 */
+/** spec/cluster/controller/transition.mu:394 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(235, host === place(x))) {
-    state.own = x.wrote(236, withFailuresCleared(state.own, name2))
+  if (x.asked(240, host === place(x))) {
+    state.own = x.wrote(241, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:395 */
+/** spec/cluster/controller/transition.mu:399 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(237, host === place(x))) {
-    state.own = x.wrote(238, withoutHistory(state.own, name2))
+  if (x.asked(242, host === place(x))) {
+    state.own = x.wrote(243, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:403)
+ * (spec/cluster/controller/transition.mu:407)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(239, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(240, true)
+  if (x.asked(244, isProbe(job) && size(monitors) !== 0)) {
+    state.partial = x.wrote(245, true)
   }
   // no monitor is pending
-  if (!x.asked(241, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(246, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(242, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(247, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(243, true)
+          state.partial = x.wrote(248, true)
           break matched
         }
       }
@@ -3165,19 +3191,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:176) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:178) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:178) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:180) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:180)
+ * (spec/cluster/controller.mu:182)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -3189,29 +3215,29 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:189) */
+/** The cluster properties. (spec/cluster/controller.mu:191) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:191) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:193) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:193 */
+/** spec/cluster/controller.mu:195 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
-/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:126) */
+/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:132) */
 function tracksSurvivors({ state }: ControllerReading): boolean {
   return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:170)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:176)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -3223,9 +3249,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:272) */
+/** A host's history in the replica. (spec/cluster/controller.mu:274) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '272:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '274:58'))
 }
 
 /**
@@ -3328,7 +3354,7 @@ function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId)
 /**
  * Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the
  * notifications at once, and withdraw an unfencing that breaks a cycle (see `readySteps`). `UnfencingInCycle`
- * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:72)
+ * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:73)
  */
 function awaitsOnlyFencing({ state }: ControllerReading): boolean {
   return state.onlyNotified && keepKeys(state.steps, state.index.fences).values.some(s => s.begun)
@@ -3336,7 +3362,7 @@ function awaitsOnlyFencing({ state }: ControllerReading): boolean {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:75)
+ * (spec/cluster/controller/transition.mu:76)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -3344,7 +3370,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:107)
+ * (spec/cluster/controller/transition.mu:108)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -3355,18 +3381,18 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:125 */
+/** spec/cluster/controller/transition.mu:126 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:158 */
+/** spec/cluster/controller/transition.mu:159 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:162:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:162:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:163:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:163:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
@@ -3374,7 +3400,7 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
 
 /**
  * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:194)
+ * (spec/cluster/controller/transition.mu:195)
  */
 function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
   let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
@@ -3384,14 +3410,14 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
         cib.nodes,
         h,
         withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:201:9'),
+          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:202:9'),
           withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:202:42')),
+            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:203:42')),
             'standby',
             booleanValue(true),
           ),
         ),
-        'spec/cluster/controller/transition.mu:200:7',
+        'spec/cluster/controller/transition.mu:201:7',
       ),
     })
   }
@@ -3400,7 +3426,7 @@ function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedS
 
 /**
  * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:293)
+ * (spec/cluster/controller/transition.mu:297)
  */
 function probesMayFindActive(x: ControllerReading): boolean {
   const { state } = x
@@ -3410,16 +3436,16 @@ function probesMayFindActive(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:297 */
+/** spec/cluster/controller/transition.mu:301 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:299:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:303:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:302:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:306:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -3431,7 +3457,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:308)
+ * (spec/cluster/controller/transition.mu:312)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3463,340 +3489,346 @@ const sites: readonly Site[] = [
   /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 37, column: 5, text: 'reports := {}', field: 'reports' },
   /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 38, column: 5, text: 'doubts := {}', field: 'doubts' },
   /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 4 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 60, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 5 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 63, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 5, text: 'survived := false', field: 'survived' },
-  /* 8 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 13 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 91, column: 8, text: 'doubted != {}' },
-  /* 14 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 101, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 102, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 103, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 112, column: 7, text: 'reports[n].own := asSurvivor(reports[n].own)', field: 'reports' },
-  /* 18 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 113, column: 10, text: 'n == self' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 113, column: 22, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 115, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 116, column: 12, text: 'n == self' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 117, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 118, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 5, text: 'become Acting', field: 'phase' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 8, text: 'tracksSurvivors()' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 10, text: 'n in members' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 144, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 152, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 154, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 34 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 161, column: 8, text: 'awaitingNodes' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 161, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 182, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 38 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 8, text: 'quorum()' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 183, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 40 */ { kind: 'assign', file, line: 275, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 22, column: 18, text: 'from in keys(reports)' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 23, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 43 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 27, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 45 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 46 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 38, column: 14, text: 'from == self' },
-  /* 47 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 38, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) and no _, s in steps: stopsOn(s, job, Some(h))' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
-  /* 50 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 48, column: 14, text: 'ringProtocol >= reloadFollowsProtocol' },
-  /* 51 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 13, text: 'partial := true', field: 'partial' },
-  /* 52 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 54, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 56, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 69, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 55 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 74, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 56 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 76, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 57 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 78, column: 8, text: 'not aborted' },
-  /* 58 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 59 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 60 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 62 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
-  /* 63 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
-  /* 64 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 112, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 117, column: 8, text: 'node == self' },
-  /* 67 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 117, column: 23, text: 'own := withUnfencedMark(own)', field: 'own' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'self in nodes' },
-  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 57, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 60, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 74 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 113, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 129, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 130, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 148, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 149, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 158, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 164, column: 17, text: 'n in keys(reports)' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 169, column: 8, text: 'given.hosts != before.hosts' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 170, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 86 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 171, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 174, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 88 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 91 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
-  /* 92 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
-  /* 93 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
-  /* 94 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 95 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 46, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 96 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 52, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 98 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 100 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 102 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
-  /* 103 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 105 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 106 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 97, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 107 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 116, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 116, column: 75, text: 'partial := true', field: 'partial' },
-  /* 109 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 117, column: 5, text: 'locks := kept', field: 'locks' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 118, column: 8, text: 'exists _, lock in locks: lock.since == None' },
-  /* 111 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 122, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 113 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 129, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 29, column: 8, text: 'armed(promotionPause)' },
-  /* 115 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 39, column: 10, text: 'counts != {}', reason: 'no further transition would promote an instance' },
-  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 41, column: 8, text: 'pause == 0 or ringProtocol < backOffProtocol' },
-  /* 117 */ { kind: 'assign', file: 'spec/cluster/controller/promotion-retries.mu', line: 42, column: 7, text: 'partial := true', field: 'partial' },
-  /* 118 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 43, column: 15, text: 'self == min(members)' },
-  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 42, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 49, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 123 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 124 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 56, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 125 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'remotes != {} and idle()' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 65, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 80, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 81, column: 8, text: 'aborted' },
-  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 82, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 84, column: 8, text: 'aborted and not underWay()' },
-  /* 132 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 133 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 86, column: 11, text: 'aborted and not underWay()' },
-  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 87, column: 8, text: 'aborted' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 88, column: 7, text: 'due := {}', field: 'due' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 89, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 137 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 91, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 138 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 94, column: 11, text: 'next != []' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 99, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 101, column: 10, text: 'size(absent) >= size(members)' },
-  /* 141 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 118, column: 5, text: 'due := {}', field: 'due' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 119, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 143 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 130, column: 21, text: 'isFull(h)' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 130, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 145 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 138, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 140, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 143, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 148 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 149, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
-  /* 149 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 152, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 153 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 167, column: 11, text: 'unblockedLasting() != {}' },
-  /* 154 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 188, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 189, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 156 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 223, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 226, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 160 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 231, column: 8, text: 'awaitingNodes and ringProtocol >= membersFirstProtocol' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 7, text: 'steps := fencingMembersFirst(steps, cib)', field: 'steps' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 234, column: 8, text: 'awaitingNodes' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 165 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 235, column: 8, text: 'away != {}' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 167 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 236, column: 8, text: 'ringProtocol >= unfencingProtocol' },
-  /* 168 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 7, text: 'steps := stoppingSurvivorsFirst(unfencingOnlyWithQuorum(steps, transition.work), cib)', field: 'steps' },
-  /* 169 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 238, column: 10, text: 'urgent' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 19, text: 'steps := withoutEarlyUnfencing(steps, cib)', field: 'steps' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'not urgent' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 244, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 8, text: 'doubted != {}' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 247, column: 8, text: 'not partial' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 247, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 178 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 248, column: 8, text: 'not urgent' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 180 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 249, column: 8, text: 'not urgent' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 190 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 259, column: 10, text: 'vacant[ticket] and not done' },
-  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 261, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 261, column: 44, text: 'partial := true', field: 'partial' },
-  /* 193 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 262, column: 8, text: 'ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps)' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 263, column: 7, text: 'partial := true', field: 'partial' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 196 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 43, text: 'partial := true', field: 'partial' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work)' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 7, text: 'partial := true', field: 'partial' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 270, column: 7, text: 'partial := true', field: 'partial' },
-  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 273, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 274, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
-  /* 203 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 276, column: 8, text: 'not urgent' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 277, column: 8, text: 'ringProtocol >= timelyExpiryProtocol' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 277, column: 47, text: 'nextExpiry := nextExpiryIn(transition.work)', field: 'nextExpiry' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 207 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 281, column: 12, text: 'remotes != {}' },
-  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 317, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 317, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 320, column: 8, text: 'h in remotes' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 323, column: 8, text: 'route != None' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 323, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 325, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 326, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 330, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 331, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 343, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 220 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 345, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 347, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 348, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 223 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 355, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 224 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 356, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 225 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 361, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 361, column: 74, text: 'partial := true', field: 'partial' },
-  /* 227 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 367, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 228 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 370, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 370, column: 69, text: 'partial := true', field: 'partial' },
-  /* 230 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 374, column: 29, text: 'exposed' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 374, column: 43, text: 'Some(h) == place()' },
-  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 379, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 233 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 381, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 382, column: 9, text: 'released := true', field: 'released' },
-  /* 235 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 393, column: 8, text: 'Some(host) == place()' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 393, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 398, column: 8, text: 'Some(host) == place()' },
-  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 398, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 406, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 240 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 406, column: 42, text: 'partial := true', field: 'partial' },
-  /* 241 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 407, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 242 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 409, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 411, column: 9, text: 'partial := true', field: 'partial' },
-  /* 244 */ { kind: 'assign', file, line: 197, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 245 */ { kind: 'assign', file, line: 198, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 246 */ { kind: 'assign', file, line: 200, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 247 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 26, column: 5, text: 'members := {}', field: 'members' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 31, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 249 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'members := all', field: 'members' },
-  /* 250 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 251 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 252 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 8, text: 'not established' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 254 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 129, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 130, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 8, text: 'self in keys(reports)' },
-  /* 257 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 190, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 258 */ { kind: 'where', file, line: 207, column: 41, text: 'theirs == ring and from in members' },
-  /* 259 */ { kind: 'assign', file, line: 208, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 260 */ { kind: 'if', file, line: 209, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 261 */ { kind: 'if', file, line: 210, column: 12, text: 'members subset keys(reports)' },
-  /* 262 */ { kind: 'where', file, line: 212, column: 44, text: 'theirs == ring' },
-  /* 263 */ { kind: 'assign', file, line: 212, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 264 */ { kind: 'where', file, line: 213, column: 40, text: 'theirs == ring' },
-  /* 265 */ { kind: 'assign', file, line: 213, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 266 */ { kind: 'where', file, line: 214, column: 28, text: 'from in keys(reports)' },
-  /* 267 */ { kind: 'assign', file, line: 214, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 268 */ { kind: 'where', file, line: 215, column: 42, text: 'from in keys(reports)' },
-  /* 269 */ { kind: 'assign', file, line: 215, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 270 */ { kind: 'where', file, line: 220, column: 35, text: 'done and from in keys(reports)' },
-  /* 271 */ { kind: 'assign', file, line: 221, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 272 */ { kind: 'if', file, line: 222, column: 12, text: 'from == self' },
-  /* 273 */ { kind: 'assign', file, line: 222, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 274 */ { kind: 'where', file, line: 224, column: 42, text: 'theirs == ring' },
-  /* 275 */ { kind: 'where', file, line: 225, column: 42, text: 'theirs == ring' },
-  /* 276 */ { kind: 'if', file, line: 225, column: 63, text: 'fencer == self' },
-  /* 277 */ { kind: 'where', file, line: 228, column: 30, text: 'from in keys(reports)' },
-  /* 278 */ { kind: 'where', file, line: 238, column: 35, text: 'done' },
-  /* 279 */ { kind: 'where', file, line: 239, column: 34, text: 'done' },
-  /* 280 */ { kind: 'where', file, line: 240, column: 28, text: 'not unfencingFailed' },
-  /* 281 */ { kind: 'assign', file, line: 241, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 282 */ { kind: 'where', file, line: 245, column: 28, text: 'from in keys(reports)' },
-  /* 283 */ { kind: 'assign', file, line: 246, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 284 */ { kind: 'where', file, line: 249, column: 42, text: 'theirs == ring' },
-  /* 285 */ { kind: 'where', file, line: 250, column: 42, text: 'theirs == ring' },
-  /* 286 */ { kind: 'if', file, line: 250, column: 63, text: 'fencer == self' },
-  /* 287 */ { kind: 'where', file, line: 253, column: 30, text: 'from in keys(reports)' },
-  /* 288 */ { kind: 'if', file, line: 255, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
-  /* 289 */ { kind: 'assign', file, line: 258, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 290 */ { kind: 'where', file, line: 260, column: 42, text: 'theirs == ring' },
-  /* 291 */ { kind: 'assign', file, line: 261, column: 23, text: 'partial := true', field: 'partial' },
-  /* 292 */ { kind: 'assign', file, line: 263, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 293 */ { kind: 'assign', file, line: 264, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 294 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 295 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
-  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 299 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 300 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 302 */ { kind: 'when', file, line: 284, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 303 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 304 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
-  /* 305 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 306 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 34, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 308 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 309 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'phase == Acting' },
-  /* 311 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 313 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 314 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 99, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 317 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 318 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 319 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 325 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 326 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 328 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 329 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 330 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 332 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 333 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 334 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 83, column: 8, text: 'isExpiryDue(reading.utc)' },
-  /* 335 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 85, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 49, column: 10, text: 'phase == Acting and ringProtocol >= backOffProtocol', reason: 'a new ring gets a transition anyway' },
-  /* 337 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 4 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'survived := false', field: 'survived' },
+  /* 8 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 11 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 8, text: 'doubted != {}' },
+  /* 17 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 107, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 108, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 109, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 118, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 10, text: 'n == self' },
+  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 24 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 12, text: 'n == self' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 5, text: 'become Acting', field: 'phase' },
+  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 8, text: 'tracksSurvivors()' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 10, text: 'n in members' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 166, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 8, text: 'awaitingNodes' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 8, text: 'quorum()' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 43 */ { kind: 'assign', file, line: 277, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 22, column: 18, text: 'from in keys(reports)' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 23, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 27, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 38, column: 14, text: 'from == self' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 38, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) and no _, s in steps: stopsOn(s, job, Some(h))' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 48, column: 14, text: 'ringProtocol >= reloadFollowsProtocol' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 13, text: 'partial := true', field: 'partial' },
+  /* 55 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 54, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
+  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 56, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 69, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 74, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 59 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 76, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 78, column: 8, text: 'not aborted' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
+  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
+  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 112, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 117, column: 8, text: 'node == self' },
+  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 117, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'self in nodes' },
+  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 57, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 60, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 77 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 79 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 113, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 129, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 130, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 148, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 149, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 158, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 164, column: 17, text: 'n in keys(reports)' },
+  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 169, column: 8, text: 'given.hosts != before.hosts' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 170, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 171, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 174, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
+  /* 95 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
+  /* 96 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
+  /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
+  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 46, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 52, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 97, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 116, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 116, column: 75, text: 'partial := true', field: 'partial' },
+  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 117, column: 5, text: 'locks := kept', field: 'locks' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 118, column: 8, text: 'exists _, lock in locks: lock.since == None' },
+  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 122, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 129, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 29, column: 8, text: 'armed(promotionPause)' },
+  /* 118 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 39, column: 10, text: 'counts != {}', reason: 'no further transition would promote an instance' },
+  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 41, column: 8, text: 'pause == 0 or ringProtocol < backOffProtocol' },
+  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/promotion-retries.mu', line: 42, column: 7, text: 'partial := true', field: 'partial' },
+  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 43, column: 15, text: 'self == min(members)' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
+  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 82, column: 8, text: 'aborted' },
+  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'aborted and not underWay()' },
+  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 136 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 87, column: 11, text: 'aborted and not underWay()' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted' },
+  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 89, column: 7, text: 'due := {}', field: 'due' },
+  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 92, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 141 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 95, column: 11, text: 'next != []' },
+  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 100, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 10, text: 'size(absent) >= size(members)' },
+  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 5, text: 'due := {}', field: 'due' },
+  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 146 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 131, column: 21, text: 'isFull(h)' },
+  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 131, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 148 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 139, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 141, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 144, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
+  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 156 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 168, column: 11, text: 'unblockedLasting() != {}' },
+  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 189, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 224, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
+  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
+  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
+  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 232, column: 8, text: 'awaitingNodes and ringProtocol >= membersFirstProtocol' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 7, text: 'steps := fencingMembersFirst(steps, cib)', field: 'steps' },
+  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 235, column: 8, text: 'awaitingNodes' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
+  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 236, column: 8, text: 'away != {}' },
+  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
+  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 237, column: 8, text: 'ringProtocol >= unfencingProtocol' },
+  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 7, text: 'steps := stoppingSurvivorsFirst(unfencingOnlyWithQuorum(steps, transition.work), cib)', field: 'steps' },
+  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'ringProtocol >= unfencingProtocol' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 7, text: 'steps := probingBeforeUnfencing(steps, cib)', field: 'steps' },
+  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 10, text: 'urgent' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 19, text: 'steps := withoutEarlyUnfencing(steps, cib)', field: 'steps' },
+  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'not urgent' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
+  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 8, text: 'doubted != {}' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
+  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 251, column: 8, text: 'not partial' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
+  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 252, column: 8, text: 'not urgent' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
+  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 8, text: 'not urgent' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
+  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
+  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'vacant[ticket] and not done' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'handsOver(transition.work, steps)' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 44, text: 'partial := true', field: 'partial' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps)' },
+  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 7, text: 'partial := true', field: 'partial' },
+  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'stopsSurplusInstance(transition)' },
+  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 43, text: 'partial := true', field: 'partial' },
+  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 270, column: 8, text: 'ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work)' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 7, text: 'partial := true', field: 'partial' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 273, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 274, column: 7, text: 'partial := true', field: 'partial' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 277, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
+  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 280, column: 8, text: 'not urgent' },
+  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 281, column: 8, text: 'ringProtocol >= timelyExpiryProtocol' },
+  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 281, column: 47, text: 'nextExpiry := nextExpiryIn(transition.work)', field: 'nextExpiry' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 284, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
+  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 285, column: 12, text: 'remotes != {}' },
+  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 290, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 324, column: 8, text: 'h in remotes' },
+  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 327, column: 8, text: 'route != None' },
+  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 329, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 330, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 333, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 334, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 335, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 347, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 351, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 352, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 359, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 360, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 365, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 365, column: 74, text: 'partial := true', field: 'partial' },
+  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 371, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 374, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 374, column: 69, text: 'partial := true', field: 'partial' },
+  /* 235 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 378, column: 29, text: 'exposed' },
+  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 378, column: 43, text: 'Some(h) == place()' },
+  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 383, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 385, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 386, column: 9, text: 'released := true', field: 'released' },
+  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 397, column: 8, text: 'Some(host) == place()' },
+  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 397, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 402, column: 8, text: 'Some(host) == place()' },
+  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 402, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 410, column: 8, text: 'isProbe(job) and monitors != []' },
+  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 410, column: 42, text: 'partial := true', field: 'partial' },
+  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 411, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 247 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 413, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 415, column: 9, text: 'partial := true', field: 'partial' },
+  /* 249 */ { kind: 'assign', file, line: 199, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 250 */ { kind: 'assign', file, line: 200, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 251 */ { kind: 'assign', file, line: 202, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 26, column: 5, text: 'members := {}', field: 'members' },
+  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 31, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'members := all', field: 'members' },
+  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 8, text: 'not established' },
+  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 22, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 260 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 8, text: 'self in keys(reports)' },
+  /* 263 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 264 */ { kind: 'where', file, line: 209, column: 41, text: 'theirs == ring and from in members' },
+  /* 265 */ { kind: 'assign', file, line: 210, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 266 */ { kind: 'if', file, line: 211, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 267 */ { kind: 'if', file, line: 212, column: 12, text: 'members subset keys(reports)' },
+  /* 268 */ { kind: 'where', file, line: 214, column: 44, text: 'theirs == ring' },
+  /* 269 */ { kind: 'assign', file, line: 214, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 270 */ { kind: 'where', file, line: 215, column: 40, text: 'theirs == ring' },
+  /* 271 */ { kind: 'assign', file, line: 215, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 272 */ { kind: 'where', file, line: 216, column: 28, text: 'from in keys(reports)' },
+  /* 273 */ { kind: 'assign', file, line: 216, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 274 */ { kind: 'where', file, line: 217, column: 42, text: 'from in keys(reports)' },
+  /* 275 */ { kind: 'assign', file, line: 217, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 276 */ { kind: 'where', file, line: 222, column: 35, text: 'done and from in keys(reports)' },
+  /* 277 */ { kind: 'assign', file, line: 223, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 278 */ { kind: 'if', file, line: 224, column: 12, text: 'from == self' },
+  /* 279 */ { kind: 'assign', file, line: 224, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 280 */ { kind: 'where', file, line: 226, column: 42, text: 'theirs == ring' },
+  /* 281 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
+  /* 282 */ { kind: 'if', file, line: 227, column: 63, text: 'fencer == self' },
+  /* 283 */ { kind: 'where', file, line: 230, column: 30, text: 'from in keys(reports)' },
+  /* 284 */ { kind: 'where', file, line: 240, column: 35, text: 'done' },
+  /* 285 */ { kind: 'where', file, line: 241, column: 34, text: 'done' },
+  /* 286 */ { kind: 'where', file, line: 242, column: 28, text: 'not unfencingFailed' },
+  /* 287 */ { kind: 'assign', file, line: 243, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 288 */ { kind: 'where', file, line: 247, column: 28, text: 'from in keys(reports)' },
+  /* 289 */ { kind: 'assign', file, line: 248, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 290 */ { kind: 'where', file, line: 251, column: 42, text: 'theirs == ring' },
+  /* 291 */ { kind: 'where', file, line: 252, column: 42, text: 'theirs == ring' },
+  /* 292 */ { kind: 'if', file, line: 252, column: 63, text: 'fencer == self' },
+  /* 293 */ { kind: 'where', file, line: 255, column: 30, text: 'from in keys(reports)' },
+  /* 294 */ { kind: 'if', file, line: 257, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
+  /* 295 */ { kind: 'assign', file, line: 260, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 296 */ { kind: 'where', file, line: 262, column: 42, text: 'theirs == ring' },
+  /* 297 */ { kind: 'assign', file, line: 263, column: 23, text: 'partial := true', field: 'partial' },
+  /* 298 */ { kind: 'assign', file, line: 265, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 299 */ { kind: 'assign', file, line: 266, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 300 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 305 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 308 */ { kind: 'when', file, line: 286, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 309 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 310 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
+  /* 311 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 312 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 313 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 34, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'phase == Acting' },
+  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 319 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 99, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 330 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
+  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 337 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
+  /* 338 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 339 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 83, column: 8, text: 'isExpiryDue(reading.utc)' },
+  /* 341 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 85, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 342 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 49, column: 10, text: 'phase == Acting and ringProtocol >= backOffProtocol', reason: 'a new ring gets a transition anyway' },
+  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 38, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3813,6 +3845,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'own', shape: OwnShape, durable: false },
     { name: 'inherited', shape: { kind: 'map', key: JobShape, of: { kind: 'bool' } }, durable: false },
     { name: 'survived', shape: { kind: 'bool' }, durable: false },
+    { name: 'resetUnproven', shape: { kind: 'bool' }, durable: false },
     { name: 'reports', shape: { kind: 'map', key: { kind: 'node' }, of: ReportShape }, durable: false },
     { name: 'fenced', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'released', shape: { kind: 'bool' }, durable: false },
@@ -3897,6 +3930,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Regular
     | Synchronized
     | StateSetAside
+    | ResetUnproven
     | AllKnowSatellites
     | QuorumChanged
     | Announced
@@ -3948,7 +3982,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'fbc6373ab2326b0a409417d435072f42b04aec018dde43e200cc8aaed9f88a45',
+  hash: '89ed6047a1264d7254dc1758c24d2af5edbbd6d379d82d1379cf26783c1d980e',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -3966,6 +4000,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     RegularShape,
     SynchronizedShape,
     StateSetAsideShape,
+    ResetUnprovenShape,
     AllKnowSatellitesShape,
     QuorumChangedShape,
     AnnouncedShape,

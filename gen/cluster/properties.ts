@@ -63,7 +63,8 @@ import { type Ring, RingShape } from '../totem/types.ts'
  * operator confirms the fencing of a node only if it is off, and unfences a node only if it runs no resources.
  * - A device that isolates a node without resetting it says so: by `automatic` or `on_target`, by the lack of `on`, by
  * `pcmk_reboot_action=off`, or by `provides=unfencing`. An agent's own `reboot` resets the node. An isolated node is reset before it
- * rejoins if it runs a resource that is unmanaged or that its state folder has not recorded (see `cluster/rejoining`).
+ * rejoins if it runs an unmanaged resource, or if its state folder was replaced by one from an earlier boot
+ * (see `cluster/rejoining`).
  * - A call of `on` has no effect after its timeout. If its caller is lost, a daemon that has consented to the call is in each ring that
  * fences the same target until then (see `cluster/fencer/consent`).
  * - A machine that the nodelist no longer has is off before the other nodes restart (see `cluster/identity`).
@@ -83,39 +84,39 @@ const { round, valueAt } = partialOps(file)
 
 /**
  * A role of a resource. A promoted instance has both roles. Resources of two sites share a name only if they depend on one ticket.
- * (spec/cluster/properties.mu:33)
+ * (spec/cluster/properties.mu:34)
  */
 export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
 
 /**
  * A resource has taken a role on the emitting machine. `most` is 1 for a primitive, and otherwise `clone-max` or `promoted-max`.
- * (spec/cluster/properties.mu:37)
+ * (spec/cluster/properties.mu:38)
  */
 export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
 
-/** spec/cluster/properties.mu:38 */
+/** spec/cluster/properties.mu:39 */
 export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
 
 /**
  * A machine loses its power; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
- * (spec/cluster/properties.mu:40)
+ * (spec/cluster/properties.mu:41)
  */
 export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:41 */
+/** spec/cluster/properties.mu:42 */
 export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
 
 /**
  * The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
  * operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
- * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:71)
+ * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:72)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/cluster/properties.mu:72 */
+/** spec/cluster/properties.mu:73 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/cluster/properties.mu:73 */
+/** spec/cluster/properties.mu:74 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -123,34 +124,34 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/cluster/properties.mu:74 */
+/** spec/cluster/properties.mu:75 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/cluster/properties.mu:76)
+ * (spec/cluster/properties.mu:77)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
  * Fabric devices have cut all paths of a machine to its storage, or have restored one. The machine keeps running. `clean`: it has
- * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:117)
+ * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:118)
  */
 export type Isolated = Rec & { readonly kind: 'Isolated'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:118 */
+/** spec/cluster/properties.mu:119 */
 export type Reconnected = Rec & { readonly kind: 'Reconnected'; readonly machine: NodeId; readonly clean: boolean }
 
 /**
  * A ring without a majority unfences one of its members, which may undo a concurrent fencing by the other nodes. `once` still applies.
- * (spec/cluster/properties.mu:120)
+ * (spec/cluster/properties.mu:121)
  */
 export type Contested = Rec & { readonly kind: 'Contested'; readonly machine: NodeId }
 
 /**
  * The faults ended long enough ago, there is quorum, and some member can fence each lost node. `runnable` gives the number of
  * instances that the CIB and the fail counts allow on the nodes that are up. `idle`: only recurring monitors run, and no transition is
- * open. (spec/cluster/properties.mu:203)
+ * open. (spec/cluster/properties.mu:204)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -160,7 +161,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/cluster/properties.mu:215)
+ * (spec/cluster/properties.mu:216)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -168,7 +169,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/cluster/properties.mu:216 */
+/** spec/cluster/properties.mu:217 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -290,12 +291,12 @@ export const PromotedByScoreShape: RecordShape = {
   fields: [{ name: 'resource', shape: { kind: 'text' } }],
 }
 
-/** spec/cluster/properties.mu:43 */
+/** spec/cluster/properties.mu:44 */
 export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
   return get(active, role) ?? emptySet<NodeId>()
 }
 
-/** spec/cluster/properties.mu:44 */
+/** spec/cluster/properties.mu:45 */
 export function activated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   role: Role,
@@ -307,7 +308,7 @@ export function activated(
   )
 }
 
-/** spec/cluster/properties.mu:46 */
+/** spec/cluster/properties.mu:47 */
 export function deactivated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   roles: SortedSet<Role>,
@@ -323,12 +324,12 @@ export function deactivated(
   )
 }
 
-/** spec/cluster/properties.mu:49 */
+/** spec/cluster/properties.mu:50 */
 export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/cluster/properties.mu:205 */
+/** spec/cluster/properties.mu:206 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -375,26 +376,26 @@ function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:55 */
+/** spec/cluster/properties.mu:56 */
 function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, activated(state.active, role, node))
   x.assert(1, 'once', withinLimit(state.active, role, most))
 }
 
-/** spec/cluster/properties.mu:59 */
+/** spec/cluster/properties.mu:60 */
 function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
 }
 
-/** spec/cluster/properties.mu:62 */
+/** spec/cluster/properties.mu:63 */
 function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
 }
 
-/** spec/cluster/properties.mu:63 */
+/** spec/cluster/properties.mu:64 */
 function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
   const { state } = x
   x.assert(4, 'recovers', recovered(state.active, runnable, idle))
@@ -407,11 +408,11 @@ const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
 }
 
 const sitesOfActiveOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 56, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
-  /* 1 */ { kind: 'assert', file, line: 57, column: 18, text: 'withinLimit(active, role, most)' },
-  /* 2 */ { kind: 'assign', file, line: 60, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 62, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
-  /* 4 */ { kind: 'assert', file, line: 63, column: 59, text: 'recovered(active, runnable, idle)' },
+  /* 0 */ { kind: 'assign', file, line: 57, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 58, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 61, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 63, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 64, column: 59, text: 'recovered(active, runnable, idle)' },
 ]
 
 const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
@@ -427,7 +428,7 @@ const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
   draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:51 */
+/** spec/cluster/properties.mu:52 */
 export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
@@ -494,25 +495,25 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:100 */
+/** spec/cluster/properties.mu:101 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/cluster/properties.mu:101 */
+/** spec/cluster/properties.mu:102 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/cluster/properties.mu:102 */
+/** spec/cluster/properties.mu:103 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/cluster/properties.mu:103 */
+/** spec/cluster/properties.mu:104 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -521,7 +522,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/cluster/properties.mu:108 */
+/** spec/cluster/properties.mu:109 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -531,13 +532,13 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/cluster/properties.mu:85 */
+/** spec/cluster/properties.mu:86 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '88:5')
-    at2 = valueAt(state.parents, at2, '89:13')
+    round(turn, 1000000, '89:5')
+    at2 = valueAt(state.parents, at2, '90:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -545,7 +546,7 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
 
 /**
  * Whether a revision provably lacks one of these changes. Its ancestors may be unknown, if a trace omits the nodes that made them.
- * (spec/cluster/properties.mu:95)
+ * (spec/cluster/properties.mu:96)
  */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
@@ -562,13 +563,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 100, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 101, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 102, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 104, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 105, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 106, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 109, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 101, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 102, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 103, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 105, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 106, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 107, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 110, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -582,7 +583,7 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:78 */
+/** spec/cluster/properties.mu:79 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
@@ -662,7 +663,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:132 */
+/** spec/cluster/properties.mu:133 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -681,7 +682,7 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/cluster/properties.mu:137 */
+/** spec/cluster/properties.mu:138 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
@@ -689,25 +690,25 @@ function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, 
   state.survivors = x.wrote(5, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:142 */
+/** spec/cluster/properties.mu:143 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(6, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:143 */
+/** spec/cluster/properties.mu:144 */
 function onIsolated(x: FencedIsOffWork, { machine }: Isolated, node: NodeId): void {
   const { state } = x
   state.isolated = x.wrote(7, union(state.isolated, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:144 */
+/** spec/cluster/properties.mu:145 */
 function onContested(x: FencedIsOffWork, { machine }: Contested, node: NodeId): void {
   const { state } = x
   state.survivors = x.wrote(8, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:147 */
+/** spec/cluster/properties.mu:148 */
 function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node: NodeId): void {
   const { state } = x
   x.assert(9, 'staysIsolated', clean || !has(state.confined, machine))
@@ -715,7 +716,7 @@ function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node
   state.confined = x.wrote(11, without(state.confined, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:152 */
+/** spec/cluster/properties.mu:153 */
 function onFencingOver(
   x: FencedIsOffWork,
   { node: target, action, done: done2, succeeded }: FencingOver,
@@ -733,7 +734,7 @@ function onFencingOver(
   )
 }
 
-/** spec/cluster/properties.mu:160 */
+/** spec/cluster/properties.mu:161 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(16, dropKeys(state.targets, setOf<NodeId>([node])))
@@ -747,24 +748,24 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 133, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 134, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 135, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 138, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 139, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 5 */ { kind: 'assign', file, line: 140, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 6 */ { kind: 'assign', file, line: 142, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 7 */ { kind: 'assign', file, line: 143, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
-  /* 8 */ { kind: 'assign', file, line: 145, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 9 */ { kind: 'assert', file, line: 148, column: 27, text: 'clean or machine not in confined' },
-  /* 10 */ { kind: 'assign', file, line: 149, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
-  /* 11 */ { kind: 'assign', file, line: 150, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 12 */ { kind: 'if', file, line: 154, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
-  /* 13 */ { kind: 'assert', file, line: 155, column: 25, text: 'target in isolated' },
-  /* 14 */ { kind: 'assign', file, line: 156, column: 7, text: 'confined := confined + { target }', field: 'confined' },
-  /* 15 */ { kind: 'assign', file, line: 158, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 16 */ { kind: 'assign', file, line: 161, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 17 */ { kind: 'assign', file, line: 162, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 134, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 135, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 136, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 139, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 140, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 141, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 143, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 144, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assign', file, line: 146, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 9 */ { kind: 'assert', file, line: 149, column: 27, text: 'clean or machine not in confined' },
+  /* 10 */ { kind: 'assign', file, line: 150, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 11 */ { kind: 'assign', file, line: 151, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 12 */ { kind: 'if', file, line: 155, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 13 */ { kind: 'assert', file, line: 156, column: 25, text: 'target in isolated' },
+  /* 14 */ { kind: 'assign', file, line: 157, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 15 */ { kind: 'assign', file, line: 159, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 162, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 17 */ { kind: 'assign', file, line: 163, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -788,7 +789,7 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:122 */
+/** spec/cluster/properties.mu:123 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
@@ -867,7 +868,7 @@ function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:176 */
+/** spec/cluster/properties.mu:177 */
 function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
   const { state } = x
   if (x.asked(2, quorate && !has(state.departed, node))) {
@@ -875,12 +876,12 @@ function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void
   }
 }
 
-/** spec/cluster/properties.mu:179 */
+/** spec/cluster/properties.mu:180 */
 function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
   clear(x, machine)
 }
 
-/** spec/cluster/properties.mu:180 */
+/** spec/cluster/properties.mu:181 */
 function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
@@ -888,13 +889,13 @@ function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): v
   clear(x, node)
 }
 
-/** spec/cluster/properties.mu:185 */
+/** spec/cluster/properties.mu:186 */
 function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
   const { state } = x
   state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:190 */
+/** spec/cluster/properties.mu:191 */
 function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
   const { state } = x
   state.unreset = x.wrote(
@@ -907,13 +908,13 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
   )
 }
 
-/** spec/cluster/properties.mu:193 */
+/** spec/cluster/properties.mu:194 */
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '194:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '195:48'), target))
 }
 
-/** spec/cluster/properties.mu:186 */
+/** spec/cluster/properties.mu:187 */
 function clear(x: ResetInTimeWork, machine: NodeId): void {
   const { state } = x
   state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
@@ -927,15 +928,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 187, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 188, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 177, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 177, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 181, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 182, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 185, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 191, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 194, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 188, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 189, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 178, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 178, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 182, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 183, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 186, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 192, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 195, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -955,7 +956,7 @@ const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
 
 /**
  * Checks that a node has been reset when it counts as fenced by its watchdog. The reset may precede the wait for it, and a node that
- * has shut down without active resources needs no reset. (spec/cluster/properties.mu:168)
+ * has shut down without active resources needs no reset. (spec/cluster/properties.mu:169)
  */
 export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
@@ -1022,7 +1023,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:222 */
+/** spec/cluster/properties.mu:223 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -1031,13 +1032,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/cluster/properties.mu:225 */
+/** spec/cluster/properties.mu:226 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:226 */
+/** spec/cluster/properties.mu:227 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -1050,9 +1051,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 223, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 225, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 226, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 224, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 226, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 227, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -1068,7 +1069,7 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:218 */
+/** spec/cluster/properties.mu:219 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',

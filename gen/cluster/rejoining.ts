@@ -15,18 +15,20 @@ import {
   pairs,
   put,
   size,
+  union,
   valuesOf,
   without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, mapOf, setOf } from '../../src/core/value.ts'
 import { type Report, booleanValue } from '../cluster/messages.ts'
 import { type Own, busy, nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
 import { activeIn } from '../cluster/peers.ts'
-import { type Step, probedResource, withPredecessors, withSuccessors } from '../cluster/steps.ts'
+import { type Step, hostOf, probedResource, withPredecessors, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History } from '../policy/cib.ts'
 import type { Work_ } from '../policy/state.ts'
-import { type Value, emptyContext, merged, textValue } from '../policy/values.ts'
+import { type Value, boolValue, emptyContext, merged, textValue } from '../policy/values.ts'
 
 /**
  * The return of a node that fabric devices have isolated, and that has not been reset since.
@@ -38,6 +40,14 @@ import { type Value, emptyContext, merged, textValue } from '../policy/values.ts
 
 const file = 'spec/cluster/rejoining.mu'
 const { itemAt, valueAt } = partialOps(file)
+
+/**
+ * At startup: the state folder does not prove that the machine has been reset, and its record of active resources may be incomplete.
+ * (spec/cluster/rejoining.mu:43)
+ */
+export type ResetUnproven = Rec & { readonly kind: 'ResetUnproven' }
+
+export const ResetUnprovenShape: RecordShape = { kind: 'record', name: 'ResetUnproven', tag: true, fields: [] }
 
 /** The scheduler takes this value for a node that has not been unfenced. (spec/cluster/rejoining.mu:16) */
 export function survivorMark(): Value {
@@ -64,8 +74,10 @@ export function fencedSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<N
       ([n, report]) => !report.departed &&
         reports.values.some(
           r => has(r.absences, n) &&
-            size(valueAt(r.absences, n, '29:29').active) === 0 &&
-            (isSurvivor(report.own) || valueAt(r.absences, n, '29:87').seq >= report.since)
+            size(valueAt(r.absences, n, '30:15').active) === 0 &&
+            (isSurvivor(report.own) ||
+              isResetUnproven(report.own) ||
+              valueAt(r.absences, n, '31:73').seq >= report.since)
         )
     ).map(([n, report]) => n),
   )
@@ -73,18 +85,72 @@ export function fencedSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<N
 
 /**
  * The restarted members of a quorate ring whose fencing may have been forgotten, because the daemons that saw it have restarted too.
- * (spec/cluster/rejoining.mu:33)
+ * (spec/cluster/rejoining.mu:35)
  */
 export function doubtfulSurvivors(reports: SortedMap<NodeId, Report>): SortedSet<NodeId> {
   const restarted = setOf<NodeId>(
     pairs(reports).filter(([n, report]) => isSurvivor(report.own) && !report.departed).map(([n, report]) => n),
   )
-  return size(restarted) > 1 || dropKeys(reports, restarted).values.every(report2 => report2.fresh)
-    ? restarted
+  if (size(restarted) === 0) {
+    return emptySet<NodeId>()
+  }
+  const suspects = union(
+    restarted,
+    setOf<NodeId>(
+      pairs(reports).filter(([n2, report2]) => isResetUnproven(report2.own) && !report2.departed).map(
+        ([n2, report2]) => n2
+      ),
+    ),
+  )
+  return size(suspects) > 1 || dropKeys(reports, suspects).values.every(report3 => report3.fresh)
+    ? suspects
     : emptySet<NodeId>()
 }
 
-/** The host of each unfencing step. (spec/cluster/rejoining.mu:39) */
+/**
+ * Until it is unfenced, such a node has the attribute `#probe-first`. It becomes true if the node may also have been fenced.
+ * (spec/cluster/rejoining.mu:46)
+ */
+export function withProbeFirst(own: Own, due: boolean): Own {
+  return withTransientValue(own, '#probe-first', booleanValue(due))
+}
+
+/** spec/cluster/rejoining.mu:48 */
+export function withoutProbeFirst(own: Own): Own {
+  return withTransientValue(own, '#probe-first', null)
+}
+
+/** spec/cluster/rejoining.mu:49 */
+export function isResetUnproven(own: Own): boolean {
+  return has(merged(own.transient, emptyContext), '#probe-first')
+}
+
+/** spec/cluster/rejoining.mu:50 */
+export function mustProbeFirst(own: Own): boolean {
+  return boolValue(merged(own.transient, emptyContext), '#probe-first', false)
+}
+
+/**
+ * Lets such nodes probe all resources at once, and leaves their unfencing to the next transition.
+ * (spec/cluster/rejoining.mu:53)
+ */
+export function probingBeforeUnfencing(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
+  let result: SortedMap<number, Step> = steps
+  for (const [id, h] of pairs(unfencingsIn(steps))) {
+    const probes = mapOf<number, Step>(
+      pairs(steps).filter(([p, s]) => probedResource(s) !== null && hostOf(s) === h).map(
+        ([p, s]) => [p, alter(s, { after: emptySet<number>() })] as const
+      ),
+    )
+    if (size(probes) !== 0 && mustProbeFirst(nodeHistoryOf(itemAt(cib.nodes, h, '57:54')))) {
+      result = merge(result, probes)
+      result = dropKeys(result, withSuccessors(result, setOf<number>([id])))
+    }
+  }
+  return result
+}
+
+/** The host of each unfencing step. (spec/cluster/rejoining.mu:66) */
 export function unfencingsIn(steps: SortedMap<number, Step>): SortedMap<number, number> {
   let hosts: SortedMap<number, number> = emptyMap<number, number>()
   for (const [id, s] of pairs(steps)) {
@@ -97,14 +163,14 @@ export function unfencingsIn(steps: SortedMap<number, Step>): SortedMap<number, 
   return hosts
 }
 
-/** spec/cluster/rejoining.mu:46 */
+/** spec/cluster/rejoining.mu:73 */
 export function mayRunResources(cib: Cib, h: number): boolean {
-  return busy(itemAt(cib.nodes, h, '46:51')) || size(activeIn(nodeHistoryOf(itemAt(cib.nodes, h, '46:91')))) !== 0
+  return busy(itemAt(cib.nodes, h, '73:51')) || size(activeIn(nodeHistoryOf(itemAt(cib.nodes, h, '73:91')))) !== 0
 }
 
 /**
  * A ring without quorum cannot know whether the others have fenced it. Its nodes probe and stop their resources without unfencing.
- * (spec/cluster/rejoining.mu:49)
+ * (spec/cluster/rejoining.mu:76)
  */
 export function unfencingOnlyWithQuorum(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   if (work.options.quorate || work.options.policy === 'Ignore') {
@@ -112,7 +178,9 @@ export function unfencingOnlyWithQuorum(steps: SortedMap<number, Step>, work: Wo
   }
   const held = setOf<number>(
     pairs(unfencingsIn(steps)).filter(
-      ([id, h]) => isSurvivor(nodeHistoryOf(itemAt(work.cib.nodes, h, '54:36'))) || mayRunResources(work.cib, h)
+      ([id, h]) => isSurvivor(nodeHistoryOf(itemAt(work.cib.nodes, h, '81:36'))) ||
+        isResetUnproven(nodeHistoryOf(itemAt(work.cib.nodes, h, '82:40'))) ||
+        mayRunResources(work.cib, h)
     ).map(([id, h]) => id),
   )
   return size(held) === 0 ? steps : mapValues(dropKeys(steps, held), s => alter(s, { after: without(s.after, held) }))
@@ -120,12 +188,13 @@ export function unfencingOnlyWithQuorum(steps: SortedMap<number, Step>, work: Wo
 
 /**
  * An urgent transition does not wait for a survivor's probes, so its graph may lack the stops that have to precede the unfencing.
- * (spec/cluster/rejoining.mu:60)
+ * (spec/cluster/rejoining.mu:89)
  */
 export function withoutEarlyUnfencing(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   const early = setOf<number>(
     pairs(unfencingsIn(steps)).filter(
-      ([id, h]) => isSurvivor(nodeHistoryOf(itemAt(cib.nodes, h, '64:36'))) && mayRunResources(cib, h)
+      ([id, h]) => isSurvivor(nodeHistoryOf(itemAt(cib.nodes, h, '93:36'))) && mayRunResources(cib, h) ||
+        mustProbeFirst(nodeHistoryOf(itemAt(cib.nodes, h, '94:39')))
     ).map(([id, h]) => id),
   )
   return dropKeys(steps, withSuccessors(steps, early))
@@ -133,7 +202,7 @@ export function withoutEarlyUnfencing(steps: SortedMap<number, Step>, cib: Cib):
 
 /**
  * The fencing that a ring without a majority requests. If two halves each unfenced themselves while they fenced the other, both could
- * stay connected. Each therefore completes its unfencing first. (spec/cluster/rejoining.mu:71)
+ * stay connected. Each therefore completes its unfencing first. (spec/cluster/rejoining.mu:101)
  */
 export function unfencingFirst(
   actions: SortedMap<number, string>,
@@ -144,11 +213,11 @@ export function unfencingFirst(
 
 /**
  * The stops that precede a survivor's unfencing do not wait for the probes that follow it. `readySteps` would break that cycle by
- * unfencing first. (spec/cluster/rejoining.mu:76)
+ * unfencing first. (spec/cluster/rejoining.mu:106)
  */
 export function stoppingSurvivorsFirst(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   const unfencing = setOf<number>(
-    pairs(unfencingsIn(steps)).filter(([id, h]) => isSurvivor(nodeHistoryOf(itemAt(cib.nodes, h, '77:88')))).map(
+    pairs(unfencingsIn(steps)).filter(([id, h]) => isSurvivor(nodeHistoryOf(itemAt(cib.nodes, h, '107:88')))).map(
       ([id, h]) => id
     ),
   )

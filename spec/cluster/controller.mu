@@ -110,6 +110,8 @@ machine Controller {
     inherited: map<Job, bool> = {}
     /// The machine has not been reset since some of them were active.
     survived: bool = false
+    /// `ResetUnproven` has come, and has not been reported yet.
+    resetUnproven: bool = false
     /// The members' reports on this ring. After `buildStatus` only the fields that are still needed remain (see `withoutConsumedFields`).
     reports: map<Node, MemberStatus> = {}
     /// Nodes that this node has fenced, until the result is delivered or included in a report.

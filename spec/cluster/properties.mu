@@ -8,7 +8,8 @@
 ///   operator confirms the fencing of a node only if it is off, and unfences a node only if it runs no resources.
 /// - A device that isolates a node without resetting it says so: by `automatic` or `on_target`, by the lack of `on`, by
 ///   `pcmk_reboot_action=off`, or by `provides=unfencing`. An agent's own `reboot` resets the node. An isolated node is reset before it
-///   rejoins if it runs a resource that is unmanaged or that its state folder has not recorded (see `cluster/rejoining`).
+///   rejoins if it runs an unmanaged resource, or if its state folder was replaced by one from an earlier boot
+///   (see `cluster/rejoining`).
 /// - A call of `on` has no effect after its timeout. If its caller is lost, a daemon that has consented to the call is in each ring that
 ///   fences the same target until then (see `cluster/fencer/consent`).
 /// - A machine that the nodelist no longer has is off before the other nodes restart (see `cluster/identity`).

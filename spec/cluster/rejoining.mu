@@ -6,11 +6,11 @@
 
 use policy/cib: Cib
 use policy/state: SchedulerState
-use policy/values: Value, emptyContext, merged, textValue
+use policy/values: Value, boolValue, emptyContext, merged, textValue
 use cluster/messages: MemberStatus, booleanValue
 use cluster/outcomes: NodeHistory, busy, nodeHistoryOf, withTransientValue
 use cluster/peers: activeIn
-use cluster/steps: Step, probedResource, withPredecessors, withSuccessors
+use cluster/steps: Step, hostOf, probedResource, withPredecessors, withSuccessors
 
 /// The scheduler takes this value for a node that has not been unfenced.
 fn survivorMark(): Value = booleanValue(false) with { text: "0" }
@@ -26,13 +26,40 @@ fn fencedSurvivors(reports: map<Node, MemberStatus>): set<Node> =
     for n, report in reports
     where not report.departed
       and exists _, r in reports:
-        n in r.absences and r.absences[n].active == [] and (isSurvivor(report.own) or r.absences[n].seq >= report.since)
+        n in r.absences
+          and r.absences[n].active == []
+          and (isSurvivor(report.own) or isResetUnproven(report.own) or r.absences[n].seq >= report.since)
   }
 
 /// The restarted members of a quorate ring whose fencing may have been forgotten, because the daemons that saw it have restarted too.
 fn doubtfulSurvivors(reports: map<Node, MemberStatus>): set<Node> {
   let restarted = { n for n, report in reports where isSurvivor(report.own) and not report.departed }
-  return if size(restarted) > 1 or forall _, report in reports - restarted: report.fresh then restarted else {}
+  if restarted == {} { return {} }
+  let suspects = restarted + { n for n, report in reports where isResetUnproven(report.own) and not report.departed }
+  return if size(suspects) > 1 or forall _, report in reports - suspects: report.fresh then suspects else {}
+}
+
+/// At startup: the state folder does not prove that the machine has been reset, and its record of active resources may be incomplete.
+signal ResetUnproven
+
+/// Until it is unfenced, such a node has the attribute `#probe-first`. It becomes true if the node may also have been fenced.
+fn withProbeFirst(own: NodeHistory, due: bool): NodeHistory =
+  withTransientValue(own, "#probe-first", Some(booleanValue(due)))
+fn withoutProbeFirst(own: NodeHistory): NodeHistory = withTransientValue(own, "#probe-first", None)
+fn isResetUnproven(own: NodeHistory): bool = "#probe-first" in merged(own.transient, emptyContext)
+fn mustProbeFirst(own: NodeHistory): bool = boolValue(merged(own.transient, emptyContext), "#probe-first", false)
+
+/// Lets such nodes probe all resources at once, and leaves their unfencing to the next transition.
+fn probingBeforeUnfencing(steps: map<int, Step>, cib: Cib): map<int, Step> {
+  var result = steps
+  for id, h in unfencingsIn(steps) {
+    let probes = { p: s with { after: {} } for p, s in steps where probedResource(s) != None and hostOf(s) == Some(h) }
+    if probes != {} and mustProbeFirst(nodeHistoryOf(cib.nodes[h])) {
+      result := result + probes
+      result := result - withSuccessors(result, { id })
+    }
+  }
+  return result
 }
 
 /// The host of each unfencing step.
@@ -51,7 +78,9 @@ fn unfencingOnlyWithQuorum(steps: map<int, Step>, work: SchedulerState): map<int
   let held = {
     id
     for id, h in unfencingsIn(steps)
-    where isSurvivor(nodeHistoryOf(work.cib.nodes[h])) or mayRunResources(work.cib, h)
+    where isSurvivor(nodeHistoryOf(work.cib.nodes[h]))
+      or isResetUnproven(nodeHistoryOf(work.cib.nodes[h]))
+      or mayRunResources(work.cib, h)
   }
   return if held == {} then steps else { id: s with { after: s.after - held } for id, s in steps - held }
 }
@@ -62,6 +91,7 @@ fn withoutEarlyUnfencing(steps: map<int, Step>, cib: Cib): map<int, Step> {
     id
     for id, h in unfencingsIn(steps)
     where isSurvivor(nodeHistoryOf(cib.nodes[h])) and mayRunResources(cib, h)
+      or mustProbeFirst(nodeHistoryOf(cib.nodes[h]))
   }
   return steps - withSuccessors(steps, early)
 }

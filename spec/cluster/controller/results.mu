@@ -10,7 +10,7 @@ use cluster/agent-order: interruptsMonitors
 use cluster/fencer: FencingOver
 use cluster/migration: Route, concerns, continuations, isReprobe, stopsOn
 use cluster/peers: asFenced
-use cluster/rejoining: isSurvivor
+use cluster/rejoining: isSurvivor, withoutProbeFirst
 use cluster/steps: StepCommand, hostOf, withPredecessors
 use cluster/versions: reloadFollowsProtocol
 use cluster/messages: Announce, FencedAlive, Finished, Drain
@@ -112,9 +112,9 @@ part of Controller {
     if tracksSurvivors() and isSurvivor(hostHistory(h)) {
       abortTransition("the graph does not promote an instance again that it restarts for an unfencing")
     }
-    setHostHistory(h, withUnfencedMark(hostHistory(h)))
+    setHostHistory(h, withUnfencedMark(withoutProbeFirst(hostHistory(h))))
     commandSatellite(h, MarkUnfenced)
-    if node == self { own := withUnfencedMark(own) }
+    if node == self { own := withUnfencedMark(withoutProbeFirst(own)) }
   }
 
   /// Records a local result and multicasts it. The replica changes only when the message is delivered.

@@ -13,7 +13,7 @@ use cluster/calendar: datedParameters
 use cluster/outcomes: emptyHistory, isConfigured, withPendingOperation, withOutdatedParameters
 use cluster/migration: migratable
 use policy/unpack/options: usesUnfencing
-use cluster/rejoining: asSurvivor, doubtfulSurvivors, fencedSurvivors
+use cluster/rejoining: ResetUnproven, withProbeFirst, asSurvivor, doubtfulSurvivors, fencedSurvivors
 use cluster/versions: unfencingProtocol
 use cluster/peers: absenceOf, isClean, fromAbsences, asShutDown, asFenced, asOnline
 use cluster/messages: SequenceNumber, Replica, MemberStatus, Announce, Synchronized, Serving, Execute,
@@ -52,6 +52,8 @@ part of Controller {
     if not established { seen := {} }
   }
 
+  on ResetUnproven { resetUnproven := true }
+
   on SatellitesSupported { sendStatusReport() }
 
   /// Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
@@ -62,6 +64,10 @@ part of Controller {
     probeInherited()
     if survived and tracksSurvivors() { own := asSurvivor(own) }
     survived := false
+    if resetUnproven and fresh and tracksSurvivors() {
+      own := withProbeFirst(own, false)
+      resetUnproven := false
+    }
     if since == 0 and size(members) > 1 { since := ring.seq }
     seen := seen + { n: ring.seq for n in members }
     for n, h in cluster.hosts & fenced {
@@ -109,8 +115,8 @@ part of Controller {
   /// Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
   routine admitSurvivors() {
     for n in fencedSurvivors(reports) + (if quorum() then doubtfulSurvivors(reports) else {}) {
-      reports[n].own := asSurvivor(reports[n].own)
-      if n == self { own := asSurvivor(own) }
+      reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)
+      if n == self { own := withProbeFirst(asSurvivor(own), true) }
       for job in reports[n].unprobed {
         reports[n].own := withPendingOperation(reports[n].own, job)
         if n == self {

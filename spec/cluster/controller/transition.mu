@@ -26,7 +26,8 @@ use cluster/ticket-loss: afterOpposites, fencingMembersFirst, assumingActive, as
   withoutWaitingStarts
 use cluster/versions: oppositesProtocol, fencedOppositeProtocol, membersFirstProtocol, notifiesOnceProtocol,
   reloadFollowsProtocol, demotedProbeProtocol, timelyExpiryProtocol, identityProtocol, unfencingProtocol
-use cluster/rejoining: stoppingSurvivorsFirst, unfencingFirst, unfencingOnlyWithQuorum, withoutEarlyUnfencing
+use cluster/rejoining: probingBeforeUnfencing, stoppingSurvivorsFirst, unfencingFirst, unfencingOnlyWithQuorum,
+  withoutEarlyUnfencing
 use cluster/recheck: nextExpiryIn
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
@@ -235,9 +236,12 @@ part of Controller {
     if away != {} { steps := independentOf(steps, transition.work, away) }
     if ringProtocol >= unfencingProtocol {
       steps := stoppingSurvivorsFirst(unfencingOnlyWithQuorum(steps, transition.work), cib)
-      if urgent { steps := withoutEarlyUnfencing(steps, cib) }
     }
     let count = size(steps)
+    if ringProtocol >= unfencingProtocol {
+      steps := probingBeforeUnfencing(steps, cib)
+      if urgent { steps := withoutEarlyUnfencing(steps, cib) }
+    }
     if not urgent {
       steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)
     }

@@ -29,6 +29,7 @@ import { fencing } from './fencing.ts'
 import { inheritance } from './inherited.ts'
 import { introductionLog } from './introductions.ts'
 import { jobs } from './jobs.ts'
+import { recordBoot } from './last-boot.ts'
 import { machineState } from './machines.ts'
 import { nodelistLog } from './nodelist.ts'
 import { operatorRequests } from './operator/service.ts'
@@ -96,7 +97,13 @@ export function createResources(options: ResourcesOptions): Resources {
   const cluster = (): Cluster => controller().replica.cluster
   const here = () => cluster().hosts.get(node.self) ?? -1
   const context = { cluster, here, executor: guarded(executor, cluster), sendSignal, log, system }
-  const inherited = inheritance(options.folder, context)
+  const record = inheritance(options.folder, context)
+  const announce = (): void => {
+    const { files, bootId } = context.system
+    if (!recordBoot(files, options.folder, bootId())) context.sendSignal(rec({ kind: 'ResetUnproven' }))
+    record.announce()
+  }
+  const inherited = { ...record, announce }
   const running = jobs(context, inherited)
   const requests = createRequests(options, context)
   const manual = fenceRequests(options, context, requests.order)

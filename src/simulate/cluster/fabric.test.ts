@@ -84,6 +84,7 @@ const killed = { ...freeze, kind: 'kill' }
 const returns = {
   'without quorum': [[killed, { at: 40_000, kind: 'partition', on: ['a3'], ms: 70_000 }]],
   'to daemons that have forgotten its fencing': [[killed, { ...killed, at: 44_000, on: ['a1', 'a2'], ms: 1000 }]],
+  'without its state folder': [[{ ...killed, kind: 'state-lost' }]],
   'while a ticket is missing': [
     [killed],
     {
@@ -107,11 +108,12 @@ test('without the rules for these returns, each unfences a node that runs the re
   const changes = [
     { from: 'unfencingOnlyWithQuorum(steps, transition.work)', to: 'steps' },
     { from: 'if quorum() then doubtfulSurvivors', to: 'if false then doubtfulSurvivors' },
+    { from: 'probingBeforeUnfencing(steps, cib)', to: 'steps' },
     { from: 'withoutEarlyUnfencing(steps, cib)', to: 'steps' },
   ]
   const like = (await simulatedMutants()).find(one => one.machine.name === 'Controller')
   const machines = await mutatedSpec({ ...like, decl: { ...like.decl, changes } })
-  for (const name of Object.keys(returns).slice(0, 2))
+  for (const name of Object.keys(returns).slice(0, 3))
     expect(unfencesEarly((await playReturn(name, machines)).log), name).toBe(true)
   // In this trial an urgent transition plans no stop that would delay the unfencing.
   const urgent = drawTrial({ spec: machines }, 861_297)

@@ -1,37 +1,9 @@
-import type { Job } from '../../../gen/cluster/outcomes.ts'
-import { instanceOf } from '../../runtime/resources/operations.ts'
 import { inMaintenance, membersAt } from './daemon-state.ts'
 import { bothSupplies, type Supply } from './setup.ts'
-import { folders, isRunning, type Machine, report, setPower, type World } from './world.ts'
+import { isRunning, type Machine, report, setPower, type World } from './world.ts'
 
 /** The time after which the operator attends to a machine that is still isolated. */
 const repairDelay = 45_000
-
-/** For each machine, the active resources that its daemon did not find in the state folder. */
-const unrecorded = new WeakMap<Machine, readonly string[]>()
-
-/** The guarantees assume that a machine with such resources, or unmanaged ones, is reset before it is unfenced, so `openPath` does that. */
-export function watchRecords(world: World): void {
-  world.observers.push({
-    started: ({ machine, unit }) => {
-      if (unit !== 'node' || !machine.site?.unfences) return
-      const names = recordedOn(machine)
-      unrecorded.set(
-        machine,
-        [...machine.resources.keys()].filter(one => !names.includes(one)),
-      )
-    },
-  })
-}
-
-function recordedOn({ disk, bootedAt }: Machine): readonly string[] {
-  try {
-    const entries: { probe: Job; boot?: string }[] = JSON.parse(disk.read(`${folders.node}/active-resources.json`))
-    return entries.filter(one => one.boot === String(bootedAt)).map(one => instanceOf(one.probe))
-  } catch {
-    return []
-  }
-}
 
 export function isIsolated({ closedPaths }: Machine): boolean {
   return closedPaths.size === bothSupplies.length
@@ -54,10 +26,8 @@ export function openPath(world: World, target: Machine, path: Supply, hasRejoine
   const wasIsolated = isIsolated(target)
   target.closedPaths.delete(path)
   if (!wasIsolated) return
-  const keepsResources = inMaintenance(target)
-    ? target.resources.size > 0
-    : unrecorded.get(target)?.some(one => target.resources.has(one))
-  if (hasRejoined && keepsResources) setPower(world, target, false)
+  // The guarantees assume that a machine with unmanaged resources is reset before it is unfenced.
+  if (hasRejoined && inMaintenance(target) && target.resources.size > 0) setPower(world, target, false)
   world.log(target.name, '[is reconnected]')
   report(world, target, { kind: 'Reconnected', machine: target.nodeid, clean: hasRejoined })
   for (const one of world.observers) one.isolation?.(target)

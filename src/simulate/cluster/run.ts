@@ -6,7 +6,6 @@ import { watchConvergence } from './convergence.ts'
 import { type Spec, supervisor } from './daemons.ts'
 import { runDrbd } from './drbd.ts'
 import { type Predict, watchDryRuns } from './dry-runs.ts'
-import { watchRecords } from './fabric.ts'
 import { inject, whenDue } from './inject.ts'
 import { runLifeCycle } from './life-cycle.ts'
 import { createOperator } from './operator.ts'
@@ -68,7 +67,7 @@ export async function runSchedule(
   const dryRuns = watchDryRuns(world, contact, predict)
   const lifeCycle = runLifeCycle(world, contact)
   const operator = createOperator(world, dryRuns)
-  for (const watch of [watchQuorum, watchExecutors, watchBeliefs, watchRecords]) watch(world)
+  for (const watch of [watchQuorum, watchExecutors, watchBeliefs]) watch(world)
   const convergence = watchConvergence(world, oracle, operator)
   const clients = runSatelliteClients(world, spec)
   observe?.(world)
