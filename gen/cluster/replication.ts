@@ -550,7 +550,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '40b333f19c1bb335dc558790ce049bcbed7c65922c371f002d28b1b388603088',
+  hash: '23f599495244f3d915922fac4c0bfcbaeb5bed7857be9971a6c7322505b60fa0',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -986,7 +986,8 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
       const { ring: ring5, configuration: given3 } = msg
       if (x.asked(118, same(ring5, state.synced) && state.wantsCib)) {
         state.wantsCib = x.wrote(119, false)
-        adopt(x, given3, isForeignTo(x, from2))
+        const complete = correct(x, given3, listedRingNodes(x))
+        adopt(x, complete, isForeignTo(x, from2))
         break matched
       }
     }
@@ -1049,7 +1050,7 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:322)
+ * (spec/cluster/replication.mu:323)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
@@ -1069,7 +1070,7 @@ function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:340 */
+/** spec/cluster/replication.mu:341 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
   if (!x.asked(134, !has(keysOf(state.pending), id))) return x.refuse(134) // the request is already pending
@@ -1103,13 +1104,13 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   }
 }
 
-/** spec/cluster/replication.mu:354 */
+/** spec/cluster/replication.mu:355 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
   state.pending = x.wrote(140, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:480) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:481) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const cluster = withMapping(before2.cluster, withNodesChanged(mappingOf(before2.cluster), added, removed))
@@ -1352,7 +1353,7 @@ function setAside(x: ReplicatorWork): void {
   recordHome(x)
 }
 
-/** spec/cluster/replication/introductions.mu:176 */
+/** spec/cluster/replication/introductions.mu:185 */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
   if (!x.asked(33, identifies(x))) return // the ring takes the CIB's names as given
@@ -1363,7 +1364,7 @@ function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   state.joining = x.wrote(35, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
-/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:190) */
+/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:199) */
 function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
@@ -1385,7 +1386,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
 
 /**
  * Stores a new CIB as the next revision. It cannot remove a node that may run resources.
- * (spec/cluster/replication/introductions.mu:205)
+ * (spec/cluster/replication/introductions.mu:214)
  */
 function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
@@ -1395,7 +1396,7 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
 
 /**
  * Stores the correction that the controller has used since the ring began.
- * (spec/cluster/replication/introductions.mu:211)
+ * (spec/cluster/replication/introductions.mu:220)
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
@@ -1414,7 +1415,7 @@ function store(x: ReplicatorWork, now: Configuration): void {
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
  * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
- * (spec/cluster/replication.mu:299)
+ * (spec/cluster/replication.mu:300)
  */
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
@@ -1431,7 +1432,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '308:45'),
+      new: itemAt(given2.lineage, 0, '309:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -1444,7 +1445,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '313:53'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '314:53'))),
       }),
     }))
   }
@@ -1455,13 +1456,13 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication.mu:319 */
+/** spec/cluster/replication.mu:320 */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
   state.discarded = x.wrote(43, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
-/** spec/cluster/replication.mu:351 */
+/** spec/cluster/replication.mu:352 */
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
@@ -1469,15 +1470,15 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: Asked$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '352:52').order,
-      base: valueAt(state.pending, id, '352:77').base,
+      order: valueAt(state.pending, id, '353:52').order,
+      base: valueAt(state.pending, id, '353:77').base,
     }),
   }))
 }
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:357)
+ * (spec/cluster/replication.mu:358)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -1530,25 +1531,25 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   if (!x.asked(50, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     51,
-    put(state.pending, id, alter(valueAt(state.pending, id, '373:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '374:5'), { waiting: state.replicas })),
   )
   if (x.asked(52, !same(revision(x), before2))) {
     state.pending = x.wrote(
       53,
-      put(state.pending, id, alter(valueAt(state.pending, id, '374:31'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '375:31'), { revision: revision(x) })),
     )
   }
   if (x.asked(54, order.kind === 'Revise')) {
     state.pending = x.wrote(
       55,
-      put(state.pending, id, alter(valueAt(state.pending, id, '375:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '376:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     56,
-    put(state.pending, id, alter(valueAt(state.pending, id, '376:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '377:5'), { refused: !accepted })),
   )
-  if (x.asked(57, !accepted && !valueAt(state.pending, id, '379:29').repeated)) {
+  if (x.asked(57, !accepted && !valueAt(state.pending, id, '380:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -1559,7 +1560,7 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:387)
+ * (spec/cluster/replication.mu:388)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
@@ -1584,7 +1585,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '407:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '408:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -1595,7 +1596,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:420)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:421)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
@@ -1606,13 +1607,13 @@ function confirmEpoch(x: ReplicatorWork): void {
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:428) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:429) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(65, valueAt(state.pending, id, '429:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '430:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(66, put(state.pending, id, alter(valueAt(state.pending, id, '431:5'), { waiting })))
+  if (!x.asked(65, valueAt(state.pending, id, '430:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '431:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(66, put(state.pending, id, alter(valueAt(state.pending, id, '432:5'), { waiting })))
   if (x.asked(67, size(waiting) === 0)) {
     answer(x, id, true)
   }
@@ -1620,15 +1621,15 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:436)
+ * (spec/cluster/replication.mu:437)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '437:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '438:32').refused
   if (x.asked(68, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '439:11').revision
+  const made = valueAt(state.pending, id, '440:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(69, done2 && made.epoch > 0)) {
@@ -1648,7 +1649,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:451)
+ * (spec/cluster/replication.mu:452)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -1669,7 +1670,7 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:474 */
+/** spec/cluster/replication.mu:475 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
   state.discarded = x.wrote(71, List.of<Configuration>())
@@ -1678,7 +1679,7 @@ function forgetConflicts(x: ReplicatorWork): void {
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:488)
+ * (spec/cluster/replication.mu:489)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -1755,8 +1756,20 @@ function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
 }
 
 /**
+ * A supplied CIB must have these even with a dynamic nodelist, because no member remembers which of them have joined.
+ * (spec/cluster/replication/introductions.mu:177)
+ */
+function listedRingNodes({ state }: ReplicatorReading): SortedSet<NodeId> {
+  let listed: SortedSet<NodeId> = emptySet<NodeId>()
+  for (const m of state.namings.values) {
+    listed = union(listed, setOf<NodeId>(pairs(m.file.names).filter(([n, one]) => !one.satellite).map(([n, one]) => n)))
+  }
+  return listed
+}
+
+/**
  * A configuration with the agreed names, and with the `kept` nodes.
- * (spec/cluster/replication/introductions.mu:183)
+ * (spec/cluster/replication/introductions.mu:192)
  */
 function corrected({ state }: ReplicatorReading, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   if (size(state.names) === 0) {
@@ -1780,28 +1793,28 @@ function revision({ state }: ReplicatorReading): Revision {
   return itemAt(itemAt(state.loaded, 0, '177:29').lineage, 0, '177:29')
 }
 
-/** spec/cluster/replication.mu:277 */
+/** spec/cluster/replication.mu:278 */
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
   return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
 }
 
-/** spec/cluster/replication.mu:279 */
+/** spec/cluster/replication.mu:280 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return size(state.outsiders) === 0 &&
     pairs(state.offers).every(
-      ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '281:56').revision) &&
+      ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '282:56').revision) &&
         get(state.digests, n) === get(state.digests, self)
     )
 }
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication.mu:285)
+ * fenced. (spec/cluster/replication.mu:286)
  */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(without(state.replicas, state.outsiders), '286:16')
+  let best: NodeId = min(without(state.replicas, state.outsiders), '287:16')
   for (const [n, offer] of pairs(dropKeys(state.offers, state.outsiders))) {
-    const other = valueAt(state.offers, best, '288:19')
+    const other = valueAt(state.offers, best, '289:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -1812,21 +1825,21 @@ function newest({ state }: ReplicatorReading): NodeId {
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:415)
+ * (spec/cluster/replication.mu:416)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:447 */
+/** spec/cluster/replication.mu:448 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '447:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '448:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:467)
+ * (spec/cluster/replication.mu:468)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -1886,46 +1899,46 @@ const sitesOfReplicator: readonly Site[] = [
   /* 30 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 145, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
   /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 146, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
   /* 32 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 8, text: 'wantsCib' },
-  /* 33 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 177, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 178, column: 5, text: 'names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))', field: 'names' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 179, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 193, column: 8, text: 'now != given' },
-  /* 37 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 213, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 33 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 186, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 187, column: 5, text: 'names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))', field: 'names' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 188, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 202, column: 8, text: 'now != given' },
+  /* 37 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 222, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
   /* 38 */ { kind: 'assign', file, line: 201, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 39 */ { kind: 'if', file, line: 301, column: 8, text: 'foreign' },
-  /* 40 */ { kind: 'if', file, line: 304, column: 15, text: 'given != before' },
-  /* 41 */ { kind: 'if', file, line: 307, column: 10, text: 'conflict' },
-  /* 42 */ { kind: 'if', file, line: 312, column: 8, text: 'discarded != []' },
-  /* 43 */ { kind: 'assign', file, line: 319, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 44 */ { kind: 'where', file, line: 362, column: 26, text: 'allowed' },
-  /* 45 */ { kind: 'where', file, line: 363, column: 41, text: 'allowed' },
-  /* 46 */ { kind: 'where', file, line: 364, column: 34, text: 'allowed' },
-  /* 47 */ { kind: 'where', file, line: 368, column: 38, text: 'not granted' },
-  /* 48 */ { kind: 'if', file, line: 369, column: 15, text: 'allowed' },
-  /* 49 */ { kind: 'if', file, line: 371, column: 8, text: 'allowed' },
-  /* 50 */ { kind: 'when', file, line: 372, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 51 */ { kind: 'assign', file, line: 373, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 52 */ { kind: 'if', file, line: 374, column: 8, text: 'revision() != before' },
-  /* 53 */ { kind: 'assign', file, line: 374, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 54 */ { kind: 'if', file, line: 375, column: 8, text: 'order is Revise(_)' },
-  /* 55 */ { kind: 'assign', file, line: 375, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 56 */ { kind: 'assign', file, line: 376, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 57 */ { kind: 'if', file, line: 379, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 58 */ { kind: 'if', file, line: 383, column: 8, text: 'not allowed' },
-  /* 59 */ { kind: 'if', file, line: 389, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 60 */ { kind: 'if', file, line: 394, column: 8, text: 'results == []' },
-  /* 61 */ { kind: 'if', file, line: 398, column: 8, text: 'edit.content == Unchanged' },
-  /* 62 */ { kind: 'if', file, line: 401, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 63 */ { kind: 'if', file, line: 404, column: 8, text: 'edit.resolves' },
-  /* 64 */ { kind: 'when', file, line: 421, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 65 */ { kind: 'when', file, line: 429, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 66 */ { kind: 'assign', file, line: 431, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 67 */ { kind: 'if', file, line: 432, column: 8, text: 'waiting == {}' },
-  /* 68 */ { kind: 'if', file, line: 438, column: 8, text: 'decided and not done' },
-  /* 69 */ { kind: 'where', file, line: 440, column: 24, text: 'done and made.epoch > 0' },
-  /* 70 */ { kind: 'assign', file, line: 443, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 71 */ { kind: 'assign', file, line: 475, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 72 */ { kind: 'assign', file, line: 476, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 39 */ { kind: 'if', file, line: 302, column: 8, text: 'foreign' },
+  /* 40 */ { kind: 'if', file, line: 305, column: 15, text: 'given != before' },
+  /* 41 */ { kind: 'if', file, line: 308, column: 10, text: 'conflict' },
+  /* 42 */ { kind: 'if', file, line: 313, column: 8, text: 'discarded != []' },
+  /* 43 */ { kind: 'assign', file, line: 320, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 44 */ { kind: 'where', file, line: 363, column: 26, text: 'allowed' },
+  /* 45 */ { kind: 'where', file, line: 364, column: 41, text: 'allowed' },
+  /* 46 */ { kind: 'where', file, line: 365, column: 34, text: 'allowed' },
+  /* 47 */ { kind: 'where', file, line: 369, column: 38, text: 'not granted' },
+  /* 48 */ { kind: 'if', file, line: 370, column: 15, text: 'allowed' },
+  /* 49 */ { kind: 'if', file, line: 372, column: 8, text: 'allowed' },
+  /* 50 */ { kind: 'when', file, line: 373, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 51 */ { kind: 'assign', file, line: 374, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 52 */ { kind: 'if', file, line: 375, column: 8, text: 'revision() != before' },
+  /* 53 */ { kind: 'assign', file, line: 375, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 54 */ { kind: 'if', file, line: 376, column: 8, text: 'order is Revise(_)' },
+  /* 55 */ { kind: 'assign', file, line: 376, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 56 */ { kind: 'assign', file, line: 377, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 57 */ { kind: 'if', file, line: 380, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 58 */ { kind: 'if', file, line: 384, column: 8, text: 'not allowed' },
+  /* 59 */ { kind: 'if', file, line: 390, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 60 */ { kind: 'if', file, line: 395, column: 8, text: 'results == []' },
+  /* 61 */ { kind: 'if', file, line: 399, column: 8, text: 'edit.content == Unchanged' },
+  /* 62 */ { kind: 'if', file, line: 402, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 63 */ { kind: 'if', file, line: 405, column: 8, text: 'edit.resolves' },
+  /* 64 */ { kind: 'when', file, line: 422, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 65 */ { kind: 'when', file, line: 430, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 66 */ { kind: 'assign', file, line: 432, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 67 */ { kind: 'if', file, line: 433, column: 8, text: 'waiting == {}' },
+  /* 68 */ { kind: 'if', file, line: 439, column: 8, text: 'decided and not done' },
+  /* 69 */ { kind: 'where', file, line: 441, column: 24, text: 'done and made.epoch > 0' },
+  /* 70 */ { kind: 'assign', file, line: 444, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 71 */ { kind: 'assign', file, line: 476, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 72 */ { kind: 'assign', file, line: 477, column: 5, text: 'conflicts := {}', field: 'conflicts' },
   /* 73 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
   /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
   /* 75 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
@@ -1973,27 +1986,27 @@ const sitesOfReplicator: readonly Site[] = [
   /* 117 */ { kind: 'where', file, line: 257, column: 34, text: 'ring == synced and not wantsCib' },
   /* 118 */ { kind: 'where', file, line: 258, column: 38, text: 'ring == synced and wantsCib' },
   /* 119 */ { kind: 'assign', file, line: 259, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 120 */ { kind: 'assign', file, line: 262, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 121 */ { kind: 'where', file, line: 263, column: 47, text: 'phase == Accepting' },
-  /* 122 */ { kind: 'where', file, line: 264, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 123 */ { kind: 'where', file, line: 265, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 124 */ { kind: 'where', file, line: 266, column: 36, text: 'ring == synced' },
-  /* 125 */ { kind: 'assign', file, line: 266, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 126 */ { kind: 'where', file, line: 268, column: 42, text: 'ring == synced' },
-  /* 127 */ { kind: 'where', file, line: 272, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 128 */ { kind: 'if', file, line: 323, column: 8, text: 'phase == Syncing' },
-  /* 129 */ { kind: 'assign', file, line: 326, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 130 */ { kind: 'assign', file, line: 327, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 131 */ { kind: 'when', file, line: 328, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 132 */ { kind: 'assign', file, line: 329, column: 5, text: 'served := true', field: 'served' },
-  /* 133 */ { kind: 'if', file, line: 331, column: 8, text: 'revision().ring.seq == 0' },
-  /* 134 */ { kind: 'when', file, line: 341, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 135 */ { kind: 'if', file, line: 342, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 136 */ { kind: 'if', file, line: 343, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 137 */ { kind: 'assign', file, line: 348, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 138 */ { kind: 'if', file, line: 349, column: 8, text: 'phase == Accepting' },
-  /* 139 */ { kind: 'if', file, line: 349, column: 50, text: 'isPerishable(order)' },
-  /* 140 */ { kind: 'assign', file, line: 354, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 120 */ { kind: 'assign', file, line: 263, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 121 */ { kind: 'where', file, line: 264, column: 47, text: 'phase == Accepting' },
+  /* 122 */ { kind: 'where', file, line: 265, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 123 */ { kind: 'where', file, line: 266, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 124 */ { kind: 'where', file, line: 267, column: 36, text: 'ring == synced' },
+  /* 125 */ { kind: 'assign', file, line: 267, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 126 */ { kind: 'where', file, line: 269, column: 42, text: 'ring == synced' },
+  /* 127 */ { kind: 'where', file, line: 273, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 128 */ { kind: 'if', file, line: 324, column: 8, text: 'phase == Syncing' },
+  /* 129 */ { kind: 'assign', file, line: 327, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 130 */ { kind: 'assign', file, line: 328, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 131 */ { kind: 'when', file, line: 329, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 132 */ { kind: 'assign', file, line: 330, column: 5, text: 'served := true', field: 'served' },
+  /* 133 */ { kind: 'if', file, line: 332, column: 8, text: 'revision().ring.seq == 0' },
+  /* 134 */ { kind: 'when', file, line: 342, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 135 */ { kind: 'if', file, line: 343, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 136 */ { kind: 'if', file, line: 344, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 137 */ { kind: 'assign', file, line: 349, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 138 */ { kind: 'if', file, line: 350, column: 8, text: 'phase == Accepting' },
+  /* 139 */ { kind: 'if', file, line: 350, column: 50, text: 'isPerishable(order)' },
+  /* 140 */ { kind: 'assign', file, line: 355, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2081,7 +2094,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '51c9737fdec78cf5fc40496f60436d8d70283b02748ed69c9755ad7825815cff',
+  hash: '6d7a49776f2a67d39342d1783f7c3d9d90f158ca2f5465c31c3f40d155f5be70',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

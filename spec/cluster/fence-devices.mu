@@ -2,6 +2,20 @@
 /// `cluster/fence-levels` decides which calls are made. Times are in milliseconds.
 
 use cluster/fence-levels: Device
+use policy/cib: Cib, ResourceEntry
+use policy/values: emptyContext, merged
+
+/// A device's meta-attribute `provides`, which it may inherit from its group, its clone or rsc_defaults.
+fn providedBy(cib: Cib, device: ResourceEntry): text? {
+  let context = emptyContext with { class: device.class, provider: device.provider, type: device.type }
+  var meta = merged(device.meta, context)
+  var ancestor = device.parent
+  while ancestor != None limit 10 {
+    meta := merged(cib.resources[ancestor ?? 0].meta, context) + meta
+    ancestor := cib.resources[ancestor ?? 0].parent
+  }
+  return if get(merged(cib.resourceDefaults, context) + meta, "provides") is Some(given) then Some(given.text) else None
+}
 
 /// A device's parameters, with node names and `check` in lower case.
 ///

@@ -257,7 +257,8 @@ machine Replicator {
       CibSync(ring, given) where ring == synced and not wantsCib => adopt(given, isForeignTo(from))
       CibSupplied(ring, given) where ring == synced and wantsCib => {
         wantsCib := false
-        adopt(given, isForeignTo(from))
+        let complete = correct(given, listedRingNodes())
+        adopt(complete, isForeignTo(from))
       }
       ConflictReport(revisions) => conflicts[from] := revisions
       RequestSubmitted(id, order, base) where phase == Accepting => apply(id, order, base, from)

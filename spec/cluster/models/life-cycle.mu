@@ -382,6 +382,23 @@ model DamagedFolders of ForeignJoiner {
   expect holds, distinct 310
 }
 
+monitor Supplied {
+  on SaveCib(stored) at node {
+    assert keepsListed: stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts
+  }
+}
+
+/// The CIB that the operator supplies lacks a listed node, which may still run resources.
+model SuppliedWithoutNode of ForeignJoiner {
+  nodes old { Installation { first: Some(DamagedFolder) } }
+  world {
+    operator LoadExport(export in { Fewer }) at { 1 } <= 1
+  }
+  monitors Machines, Folders, Supplied
+  sometimes setAside: size(3.discarded) == 1
+  expect holds, distinct 281
+}
+
 /// All nodes have got a new key during a shutdown, and keep their CIB.
 model RekeyedCluster of ForeignJoiner {
   nodes old { Installation { first: Some(Rekeyed) } }

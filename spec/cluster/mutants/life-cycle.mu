@@ -2,8 +2,8 @@
 
 use cluster/controller: Controller
 use cluster/replication: Replicator
-use cluster/models/life-cycle: OldExports, StoredOldName, StoredOtherIds, Overhauls, RemovedInMaintenance,
-  ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders
+use cluster/models/life-cycle: SuppliedWithoutNode, OldExports, StoredOldName, StoredOtherIds, Overhauls,
+  RemovedInMaintenance, ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders
 
 /// A restored export keeps its own ids and names.
 mutant TrustsExport of Replicator on OldExports {
@@ -63,4 +63,10 @@ mutant OffersForeignRevision of Replicator on ForeignJoinerMixed {
 mutant FallsBackOnFirstCib of Replicator on DamagedFolders {
   change `own.damaged` to `false`
   caught by neverFirstAgain
+}
+
+/// A supplied CIB is taken without the listed nodes that are absent, so they are never fenced.
+mutant SuppliesFewerNodes of Replicator on SuppliedWithoutNode {
+  change `correct(given, listedRingNodes())` to `given`
+  caught by keepsListed
 }

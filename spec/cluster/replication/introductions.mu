@@ -173,6 +173,15 @@ part of Replicator {
     emit Announce(msg: CibSupplied(ring: synced, configuration: supplied))
   }
 
+  /// A supplied CIB must have these even with a dynamic nodelist, because no member remembers which of them have joined.
+  fn listedRingNodes(): set<Node> {
+    var listed: set<Node> = {}
+    for _, m in namings {
+      listed := listed + { n for n, one in m.file.names where not one.satellite }
+    }
+    return listed
+  }
+
   routine agreeOnNames(cluster: Cluster) {
     when identifies() else "the ring takes the CIB's names as given"
     names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))

@@ -15,6 +15,8 @@ export interface Salvage {
 /** To be called before the store is opened, since that creates the state file. */
 export function salvage(files: Files, folder: string, self: NodeId, log: Log): Salvage {
   const [state, copy] = [path.join(folder, `kept_${self}`), path.join(folder, 'current-cib.xml')]
+  /** Holds the id of the last node that found this folder without its own state. */
+  const owner = path.join(folder, 'taken-over')
   const recovered = (count: number): string => path.join(folder, `recovered-cib-${count}.xml`)
   const exists = (file: string): boolean => files.size(file) !== undefined
 
@@ -35,7 +37,22 @@ export function salvage(files: Files, folder: string, self: NodeId, log: Log): S
     log('state', exists(copy) ? `${text}. The last copy of its CIB is kept as ${preserve()}` : text, 'error')
   }
 
-  if (!exists(state) && exists(copy))
-    onDamage(`${state} is missing: it was deleted, or this is the folder of another node`)
-  return { onDamage, isDamaged: () => exists(recovered(1)) || exists(`${state}.damaged`) }
+  function takeOver(text: string): void {
+    onDamage(text)
+    try {
+      replaceFile(files, owner, String(self))
+    } catch (error) {
+      throw new PortError(`${owner} cannot be written: ${(error as Error).message}`, { cause: error })
+    }
+  }
+
+  if (!exists(state)) {
+    if ([copy, `${state}.reserve-1`, path.join(folder, 'active-resources.json')].some(exists))
+      takeOver(`${state} is missing: it was deleted, or this is the folder of another node`)
+  } else if (exists(owner) && files.read(owner) !== String(self)) {
+    const outdated = unusedName(files, count => `${state}.outdated-${count}`)
+    files.rename(state, outdated)
+    takeOver(`${state} is kept as ${outdated}, because another node id has used this folder since`)
+  }
+  return { onDamage, isDamaged: () => [recovered(1), `${state}.damaged`, owner].some(exists) }
 }

@@ -1,8 +1,7 @@
-import { type Abilities, deviceFor, withAbilities } from '../../../gen/cluster/fence-devices.ts'
+import { type Abilities, deviceFor, providedBy, withAbilities } from '../../../gen/cluster/fence-devices.ts'
 import { type Device, mayReach, type Topology } from '../../../gen/cluster/fence-levels.ts'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { NodeEntry, ResourceEntry } from '../../../gen/policy/cib.ts'
-import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import { List, rec, setOf } from '../../core/value.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
 import { hostListOf } from '../../policy/devices.ts'
@@ -23,7 +22,8 @@ export async function topologyOf(
 ): Promise<Topology> {
   const names = setOf(cluster.cib.nodes.items.map(one => one.name.toLowerCase()))
 
-  async function deviceOf({ name, type, meta }: ResourceEntry): Promise<Device> {
+  async function deviceOf(entry: ResourceEntry): Promise<Device> {
+    const { name, type } = entry
     const parameters = parametersOf(cluster, here, name)
     const hosts = hostListOf(parameters)
     const plugs = [parameters.get('pcmk_host_argument') ?? 'port', 'plug'].map(one => parameters.get(one) ?? '')
@@ -32,7 +32,7 @@ export async function topologyOf(
       check: parameters.get('pcmk_host_check')?.toLowerCase() ?? null,
       hosts: hosts ? setOf(hosts.map(one => one.toLowerCase())) : null,
       plugs: setOf(plugs.map(one => one.toLowerCase())),
-      provides: merged(meta, emptyContext).get('provides')?.text ?? null,
+      provides: providedBy(cluster.cib, entry),
       remapped: remappedIn(parameters),
       onTimeout: readMs(parameters.get('pcmk_on_timeout') ?? ''),
     })

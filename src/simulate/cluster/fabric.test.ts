@@ -65,6 +65,19 @@ test.each([
   expect(new Set(calls.map(one => one.call))).toEqual(new Set(['off left', 'off right']))
 })
 
+test('switches inherit provides=unfencing from their group', async () => {
+  const group = `<group id="san">${pairs('meta_attributes', 'san-m', provides)}${both('port')}</group>`
+  expect((await play(group, [freeze])).violation).toBeUndefined()
+})
+
+test('an unfencing by command skips a device without on', async () => {
+  const outage = { at: 1, kind: 'power-off', on: ['a3'], ms: 90_000 }
+  const requests = [{ at: 50_000, action: 'on' }]
+  const { answers, calls } = await play(device('left', 'off') + device('right', 'automatic'), [outage], { requests })
+  expect(answers).toEqual([{ done: true }])
+  expect(calls.filter(one => one.at >= 50_000).map(one => one.call)).toEqual(['on right'])
+})
+
 test('the simulation notices storage switches that pass for power switches', async () => {
   expect((await play(both('port'), [freeze])).violation?.property).toBe('reallyOff')
 })
