@@ -198,6 +198,7 @@ modelPart -> "nodes" (word ":"):? %number ("of" Word):? configs:?
       | "world" "{" world:* "}" {% d => documented(d, { kind: 'world', clauses: d[2] }) %}
       | "monitors" Names {% d => documented(d, { kind: 'monitors', names: d[1] }) %}
       | "within" word ":" expr {% d => documented(d, { kind: 'within', name: d[1], bound: d[3] }) %}
+      | "assume" "within" anyNames {% d => documented(d, { kind: 'assume', bounds: d[2] }) %}
       | "begins" word ":" expr {% d => documented(d, { kind: 'begins', name: d[1], when: d[3] }) %}
       | "no" "deadlock" ("unless" expr):? {% d => documented(d, { kind: 'deadlock', unless: maybe(d[2], 1) }) %}
       | "refines" word ":" Word "{" mapped ("," mapped):* "}"

@@ -1,6 +1,6 @@
 import { stateReadBy } from './forms.ts'
 import { expressionsOf, within } from './interpret/walk.ts'
-import type { TExpr, TFn } from './typed.ts'
+import type { TExpr, TFn, TModel } from './typed.ts'
 
 /** Whether an expression may have another value in another state. */
 export function readsState(expr: TExpr): boolean {
@@ -22,4 +22,18 @@ export function* reached(expr: TExpr): Generator<TExpr> {
       called.add(one.fn)
       bodies.push(expressionsOf(one.fn))
     }
+}
+
+/**
+ * Whether a model must lose messages from the middle of its queues. Nodes cannot tell that from a later loss at the head, so it matters
+ * only to a property that reads the messages in flight.
+ */
+export function losesWithinQueues({ world, properties }: TModel): boolean {
+  const readsMail = (expr: TExpr | undefined): boolean =>
+    expr !== undefined && [...reached(expr)].some(one => one.kind === 'inFlight')
+  return (
+    world.transport === 'fifo' &&
+    world.lossy > 0 &&
+    properties.some(one => readsMail(one.condition) || readsMail(one.goal))
+  )
 }

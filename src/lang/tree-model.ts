@@ -33,6 +33,7 @@ export type ModelPart =
   /** `within NAME: expr`: a state constraint. A state outside it is counted and checked, but not expanded. */
   | (Documented & { readonly kind: 'within'; readonly name: Ident; readonly bound: Expr })
   /** `begins NAME: expr`: the search begins where this first holds on a fault-free run from the start of all nodes. */
+  | (Documented & { readonly kind: 'assume'; readonly bounds: readonly Ident[] })
   | (Documented & { readonly kind: 'begins'; readonly name: Ident; readonly when: Expr })
   /** `no deadlock unless expr`: the condition must hold in every state in which only faults are enabled. */
   | (Documented & { readonly kind: 'deadlock'; readonly unless?: Expr })

@@ -18,6 +18,9 @@ export interface TModel {
   readonly monitors: readonly TMachine[]
   readonly properties: readonly TModelProperty[]
   readonly fair: readonly TFair[]
+  readonly fairNames: readonly TFairName[]
+  /** `assume within`: liveness is not checked on the runs that leave these bounds. */
+  readonly assumedBounds: readonly string[]
   readonly bounds: readonly { readonly name: string; readonly condition: TExpr }[]
   /** The search begins where this first holds on a fault-free run. If absent, it begins at the start of all nodes. */
   readonly begins?: { readonly name: string; readonly text: string; readonly condition: TExpr }
@@ -43,6 +46,12 @@ export interface TFair {
   readonly what: FairKind
   /** Restricts the condition to the message, signal or timer with this serialised name. */
   readonly only?: string
+  /** The machine of that timer. */
+  readonly machine?: string
+}
+/** A message, signal or timer that a `fair` clause can name by `word`. */
+export interface TFairName extends Omit<TFair, 'strength'> {
+  readonly word: string
 }
 export type FairKind = (typeof fairKinds)[number]
 export const fairKinds = ['deliver', 'timers', 'operators', 'restarts', 'heal'] as const

@@ -1,4 +1,4 @@
-import type { Report } from '../explore/results/report.ts'
+import type { Finding, Report } from '../explore/results/report.ts'
 
 /** The machine-readable result of `muster check`, version 1. */
 export function checkJson(
@@ -26,11 +26,19 @@ export function checkJson(
       ...(report.phase !== undefined && { phase: report.phase }),
       ...(report.neverTrue && { neverTrue: report.neverTrue }),
       ...(report.growing && { growing: report.growing }),
+      ...(report.assumed && { assumed: report.assumed }),
+      ...(report.undecided && {
+        undecided: report.undecided.map(({ bound, run }) => ({ bound, run: findingJson(run) })),
+      }),
       vacuous: report.vacuous,
       oneSided: report.oneSided,
       neverTaken: report.neverTaken,
       unmetExpectations: unmet,
-      findings: report.findings.map(one => ({ ...one, path: one.path.join('/') })),
+      findings: report.findings.map(findingJson),
     })),
   }
+}
+
+function findingJson(finding: Finding): object {
+  return { ...finding, path: finding.path.join('/') }
 }

@@ -1,5 +1,5 @@
 import type { Growth } from '../explore/results/growth.ts'
-import type { Finding, Report } from '../explore/results/report.ts'
+import type { Finding, Report, Undecided } from '../explore/results/report.ts'
 import { firstStep } from '../explore/results/rootless.ts'
 import { lostRank } from '../explore/spread/ranks.ts'
 
@@ -24,7 +24,9 @@ export function checkText(report: Report, cpuSeconds: number, ink: Colours = pla
   for (const finding of report.findings) lines.push(...findingText(finding, ink))
   for (const one of report.vacuous) lines.push(...wrapped(`  never reached: ${one}`, 4))
   for (const one of report.neverTrue ?? []) lines.push(...wrapped(`  note: never true: ${one}`, 4).map(ink.dim))
-  if (report.limit === lostRank)
+  for (const one of report.assumed ?? []) lines.push(...wrapped(`  assumed: ${one}`, 4))
+  if (report.undecided) lines.push(...report.undecided.flatMap(one => undecidedText(one, ink)))
+  else if (report.limit === lostRank)
     lines.push(
       `  stopped at the limit of ${lostRank}: a process of the search, or its host, no longer answers.`,
       '  If --checkpoint has written a file, --resume continues from it on any number of ranks.',
@@ -56,6 +58,17 @@ function whenText({ length, path, leadIn = [] }: Finding): string {
   return leadIn.length > 1 ? 'before `begins` is reached' : 'before the first step'
 }
 
+function undecidedText({ bound, run }: Undecided, ink: Colours): string[] {
+  return [
+    `  ${ink.bad(run.property)} is undecided: a run leaves the bound ${bound} ${whenText(run)}, before its goal:`,
+    ...findingText(run, ink).slice(1),
+    ...wrapped(
+      `  It may go on like this for ever. Widen the bound, or let the counter wrap. \`assume within ${bound}\` accepts that such runs are not checked.`,
+      2,
+    ),
+  ]
+}
+
 /** A counterexample, step by step. */
 export function findingText(finding: Finding, ink: Colours): string[] {
   const title = `  ${ink.bad(finding.property)} ${finding.property === 'breach' ? '(a runtime error in the spec) occurs' : 'is violated'} ${whenText(finding)}:`
@@ -69,6 +82,9 @@ export function findingText(finding: Finding, ink: Colours): string[] {
     title,
     ...wrapped(`      ${finding.text}`, 6).map(ink.dim),
     ...steps,
+    ...(finding.missingFairness
+      ? wrapped(`      missing fairness, if a real node has it: ${finding.missingFairness.join(', or ')}`, 8)
+      : []),
     ...(finding.length > 0 || first === 0 ? [ink.dim(`      replay: --path ${finding.path.join('/')}`)] : []),
   ]
 }

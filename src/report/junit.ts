@@ -90,6 +90,10 @@ function propertyCase(checked: Checked, name: string, severity: Severity, findin
 /** The reason why a property without a finding is still undecided, if it is. */
 function whyUndecided({ report, open, exhaustive }: Checked, name: string): string | undefined {
   if (open) return open.properties.includes(name) ? 'not every history was explored' : undefined
+  if (report.undecided)
+    return report.undecided.some(one => one.run.property === name)
+      ? 'a run leaves the bounds before its goal'
+      : undefined
   if (report.limit !== undefined) return 'the search is incomplete'
   return report.verdict === 'violated' && !exhaustive
     ? 'the search stopped at a violation of another property'

@@ -98,7 +98,7 @@ export async function exploreModel(
     checkpointer.now((now as Progress).save)
   })
   const report = limits.symmetry || limits.partialOrder ? { reduced: 0, ...found } : found
-  if (report.verdict === 'incomplete' && report.limit !== 'memory') checkpointer.end()
+  if (report.verdict === 'incomplete' && report.limit !== 'memory' && !report.undecided) checkpointer.end()
   interrupt.release()
   team?.close()
   const used = process.cpuUsage(before)

@@ -25,6 +25,7 @@ export const slowTests: readonly string[] = [
   'src/editor/server.test.ts',
   'src/emit/twin.test.ts',
   'src/explore/kernel/kernel.test.ts',
+  'src/explore/live/laws.test.ts',
   'src/explore/modular/proof.test.ts',
   'src/explore/orbits/orbits.test.ts',
   'src/explore/packed/engine.test.ts',

@@ -67,6 +67,8 @@ model AlternatingBit {
   fair strong Frame, Receipt
   always received: if 1.pending == None then 1.bit == 2.bit else 1.bit != 2.bit or 2.latest == 1.pending
   leadsTo acknowledged: 1.pending != None ~> 1.pending == None
+  /// A sender that repeats faster than the link delivers can fill any queue.
+  assume within short
   expect holds, distinct 635
 }
 

@@ -78,7 +78,8 @@ async function liveness(
   const results = []
   for (const [name, formula] of module.live) {
     const alone = { ...model, properties: model.properties.filter(one => one.name === name) }
-    const ours = (await exploreModel(alone, program, machineOf, {}, [])).report.findings.length > 0
+    const { findings, undecided } = (await exploreModel(alone, program, machineOf, {}, [])).report
+    const ours = findings.length > 0 || undecided !== undefined
     const { late, lasso = false, error } = tlc(module.name, module.text, tlcConfig(module, [formula]))
     if (late) results.push({ late: `${name}: TLC did not end within ${timeoutSeconds} s` })
     else if (error !== undefined) results.push({ difference: `${name}: TLC: ${error}` })

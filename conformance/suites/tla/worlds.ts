@@ -14,11 +14,14 @@ const worlds = {
     'links soup, lossy <= 1  initially Seed(first in 0 .. 2) at any node where exists n in nodes: n.stake == 1',
 }
 
-/** Each world is checked under all of these, of which the later are fair to less. */
+/** Each world is checked under all of these. */
 const fairness = {
   All: 'fair strong deliver  fair weak timers, operators, restarts, heal',
   Named: 'fair weak Bet, again, restarts, heal  fair strong Call',
   Few: 'fair weak Bet, Call',
+  Assumed: 'fair strong deliver  fair weak timers, restarts, heal  within few: 1.tries < 1  assume within few',
+  Bounded: 'fair strong deliver  fair weak timers, restarts, heal  within few: 1.tries < 1',
+  None: '',
 }
 
 const models = Object.entries(worlds).flatMap(([world, clauses]) =>

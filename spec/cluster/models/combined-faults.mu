@@ -63,6 +63,7 @@ model PairFaults of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 5
+  assume within rings
   expect holds, distinct 87_733
 }
 
@@ -95,6 +96,7 @@ model ClusterFaults of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
+  assume within rings
   expect holds, distinct 289_048
 }
 
@@ -144,7 +146,8 @@ model PairWindow of PairFaults {
   always withinWindow: forall n in members: forall _, count in n.index.load: count <= 1
   always windowFilled: forall n in members: keys(n.backlog) subset keys(n.index.load)
   sometimes defers: exists n in members: n.backlog != {}
-  expect holds, distinct 3_425
+  within rings: true
+  expect holds, distinct 6_740
 }
 
 /// All daemons are killed while the resource keeps running, and restart in any order.
@@ -156,6 +159,7 @@ model ClusterRestartsAll of ClusterGuarantees {
   }
   always eventually recovers: recovered(ActiveOnce.active, { web: 1 }, forall n in members: not n.up or n.idle)
   within rings: forall o in room: o.highest <= 6
+  assume within rings
   expect holds, distinct 80_260
 }
 

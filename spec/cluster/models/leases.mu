@@ -84,6 +84,7 @@ model LeaseUnprobed of LeaseBesideStuck {
   }
   within inTurn:
     size(2.pending) <= 1 and 2.wishes == take([Lease, Replace], size(2.wishes)) and (1.up or Replace in 2.acknowledged)
+  assume within inTurn
   expect holds, distinct 16_405
 }
 

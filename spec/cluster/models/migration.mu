@@ -335,6 +335,5 @@ model MigrationOfCloneProbed of MigrationOfClone {
     operator Kill at 1 <= 1
   }
   always undisturbed: true
-  within rings: forall o in room: o.highest <= 4
-  expect holds, distinct 23_262
+  expect holds, distinct 71_002
 }

@@ -99,6 +99,7 @@ model RemoteLeaves of RemoteRules {
   /// The stop ends before the shutdown is escalated.
   within inTime: not 1.up or 1.RemoteExecutor.phase == Working or not 1.Trials.active
   sometimes left: not 1.up and exists m in members: m.Trials.active
+  assume within inTime
   expect holds, distinct 131
 }
 

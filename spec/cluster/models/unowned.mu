@@ -70,6 +70,7 @@ model NotOwning {
   always followsTicket: 1.up and 1.idle implies 1.services == { if 1.grants == {} then "replica" else "web" }
   always eventually rests: 1.idle
   sometimes owns: "web" in 1.services
+  assume within inTurn
   expect holds, distinct 8_091
 }
 

@@ -24,6 +24,7 @@ model SatellitesAmnesia of SatelliteRules {
   always welcome: forall p in parents: no _, k in p.known: k.gone
   fair weak deliver
   always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate) and s.outbox == []
+  assume within ring, stays, steady
   expect holds, distinct 318
 }
 
@@ -52,6 +53,9 @@ model SatellitesAmnesiaCut of SatellitesAmnesia {
   /// The model's network does not report a failed connection attempt, so these states are excluded.
   within noticed: forall p in parents: forall s in satellites: connected(p, s) or p.pending == {}
   always welcome: true
+  fair weak deliver, heal
+  fair strong timers
+  assume within ring, stays, steady, tries, noticed
   expect holds, distinct 1_747
 }
 
@@ -74,6 +78,8 @@ model SatellitesRivals of SatelliteRules {
   sometimes moved: exists s in satellites: s.parent == Some(2)
   fair weak deliver
   always eventually adopted: forall s in satellites: s.id in keys(Forwarded.quorate)
+  fair strong timers
+  assume within ring, tries
   expect holds, distinct 15_032
 }
 
@@ -106,5 +112,9 @@ model SatellitesLapse of SatellitesReunited {
               or p.said == 3 and p.phase == Acting and o.highest == 4
           )
   sometimes moved: Beyond.missing != {}
+  /// No parent may serve until the partition has healed.
+  fair weak deliver, Reunite
+  fair strong timers
+  assume within story
   expect holds, distinct 9_459
 }

@@ -405,6 +405,7 @@ model SatellitesRestart of SatelliteRules {
   sometimes moved: Beyond.missing != {}
   fair weak deliver
   always eventually heard: forall s in satellites: s.outbox == []
+  assume within ring, steady
   expect holds, distinct 6_799
 }
 

@@ -104,6 +104,7 @@ model OutageRules {
   fair weak deliver, timers
   always eventually agreed: not 1.up or agreeOnOwner({ 1.leader, 2.leader, 3.leader })
   within unmoved: not 5.running
+  assume within unmoved
   within early: 1.Ticket.term <= 2 and 2.Ticket.term <= 2
 }
 

@@ -243,6 +243,7 @@ model EnvelopeHeals {
   sometimes regained: exists a, b in nodes: get(a.proved, b.id) == Some("2b") and get(b.proved, a.id) == Some("1a")
   always eventually acquainted: forall a, b in nodes: a == b or get(a.proved, b.id) == Some(b.Sessions.session)
   fair strong deliver, timers, operators
+  assume within few
   expect holds, distinct 146_038
 }
 /// No datagram is lost, and each may be replayed for ever. The bound of four numbers still applies.

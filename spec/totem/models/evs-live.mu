@@ -4,8 +4,8 @@
 /// Timers need strong fairness, because here they fire only while no message is in flight: otherwise a stream of joins could postpone
 /// the consensus timeout for ever, which real time rules out. The hop count of a working ring grows without bound, so no fair
 /// behaviour stays within the bounds, and the verdict is `vacuous`. The models therefore show only that there is no livelock or
-/// deadlock without a ring within the bounds; the mutant `WaitsForTheDead` has one. The simulations check how soon rings form
-/// (`Timely`, `Settles`).
+/// deadlock without a ring within the bounds; the mutant `WaitsForTheDead` has one. `totem/models/evs-timed` shows that rings do form if
+/// timers keep their durations, and the simulations check how soon (`Timely`, `Settles`).
 
 use totem/models/ring-rules: Membership, RingRules
 use totem/models/evs: RingIds, Evs2, Evs2Lossy, Evs2Duplicating, Evs2Crash, Evs2Split
@@ -16,18 +16,21 @@ model Live2 of Evs2 {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
+  assume within rings, hops
   expect vacuous, distinct 75_844
 }
 model Live2Lossy of Evs2Lossy {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
+  assume within rings, hops
   expect vacuous, distinct 426_251
 }
 model Live2Duplicating of Evs2Duplicating {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
+  assume within rings, hops
   expect vacuous, distinct 242_323
 }
 /// While one node is down, the other forms a ring by itself.
@@ -35,6 +38,7 @@ model Live2Crash of Evs2Crash {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
+  assume within rings, hops
   expect vacuous, distinct 269_202
 }
 /// Rings form both while the network is split and after it has healed.
@@ -42,6 +46,7 @@ model Live2Split of Evs2Split {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
+  assume within rings, hops
   expect vacuous, distinct 1_608_691
 }
 /// One member of a ring of three crashes at any point, even within a step.
@@ -59,5 +64,6 @@ model Live3Crash of RingRules {
   always eventually oneRing: forall a in alive: settled(a, { b.id for b in alive where connected(a, b) })
   fair weak deliver
   fair strong timers
+  assume within rings, hops
   expect vacuous, distinct 230_290
 }

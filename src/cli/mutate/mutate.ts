@@ -195,6 +195,8 @@ function killedBy(before: Report, after: Report): string | undefined {
   if (fresh) return fresh.property
   if (before.verdict === 'violated' && after.verdict !== 'violated' && after.verdict !== 'incomplete')
     return `${[...failed].join(', ')} is no longer violated`
+  if (after.undecided && !before.undecided)
+    return `${after.undecided[0]?.run.property} is no longer reached within the bounds`
   const unseenIn = (report: Report) => [...report.vacuous, ...(report.neverTrue ?? [])]
   const unseen = unseenIn(after).find(one => !unseenIn(before).includes(one))
   return unseen === undefined ? undefined : `never reached: ${unseen}`

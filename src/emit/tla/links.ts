@@ -2,12 +2,12 @@ import type { TWorld } from '../../lang/typed.ts'
 import { type Action, action, actionOf, type Features, running, spendBudget, withResult } from './instance.ts'
 
 /** The operators and actions of point-to-point links. `inbox[n]` holds the messages in flight to node `n`. */
-export function linkOperators(world: TWorld, features: Features): (string | Action)[] {
+export function linkOperators(world: TWorld, features: Features, losesWithin: boolean): (string | Action)[] {
   const { links } = features
   if (!links) return []
   const busyOperator = world.timersEarly === Number.POSITIVE_INFINITY ? [] : [busy(features)]
   const unlimitedDuplication = world.duplicating === Number.POSITIVE_INFINITY
-  const actions = [...deliveries(features, unlimitedDuplication), ...losses(features, world.lossy)]
+  const actions = [...deliveries(features, unlimitedDuplication), ...losses(features, world.lossy, losesWithin)]
   return [
     inboxOperators[links === 'fifo' ? 'stream' : links],
     sendOperators,
@@ -111,15 +111,21 @@ function deliveries(features: Features, unlimitedDuplication: boolean): Action[]
   ]
 }
 
-function losses(features: Features, lossy: number): Action[] {
+function losses(features: Features, lossy: number, losesWithin: boolean): Action[] {
   if (lossy === 0) return []
   const { lines, primed } = spendBudget('lossy', features)
+  const [over, rest] = losesWithin
+    ? [
+        '\\E n, s_ \\in Nodes : \\E i_ \\in DOMAIN inbox[n][s_] :',
+        '![n][s_] = SubSeq(@, 1, i_ - 1) \\o SubSeq(@, i_ + 1, Len(@))',
+      ]
+    : [letters.over, '![n] = TakeOut(@, letter)']
   return [
     action(
       'A message is lost.',
       'Lose',
-      '\\E n \\in Nodes : \\E letter \\in Choices(inbox[n]) :',
-      [...lines, "inbox' = [inbox EXCEPT ![n] = TakeOut(@, letter)]", ...noSignals(features)],
+      over,
+      [...lines, `inbox' = [inbox EXCEPT ${rest}]`, ...noSignals(features)],
       ['inbox', ...primed, ...(features.monitors ? ['failed'] : [])],
       features,
     ),

@@ -1,7 +1,8 @@
 /*
- * Translates liveness. Muster's behaviours differ from those of TLA+ in two ways. They continue while any action is enabled, which
- * `Continues` demands. And a step that changes nothing counts as taking its action, whereas `WF` and `SF` see only steps that change a
- * variable. So an action is also treated fairly if it can infinitely often be taken without a change.
+ * Translates liveness. Muster's behaviours differ from those of TLA+ in two ways. Without a `fair` clause they continue while any
+ * action but a fault is enabled, which `Continues` demands. And a step that changes nothing counts as taking its action,
+ * whereas `WF` and `SF` see only steps that change a variable. So an action is also treated fairly if it can infinitely often be taken
+ * without a change.
  */
 
 import type { RecordShape } from '../../core/shape.ts'
@@ -16,10 +17,13 @@ import { oneLine } from './nodes.ts'
 import type { Scope } from './scope.ts'
 import { valueCode } from './values.ts'
 
-/** Defines `Spec`: the fair, maximal behaviours. */
+const faults = /\b(?:DeliverAndKeep|Lose|Crash\w*|KillWithin|Reboot|Split|Cut|Pause)\b/
+
+/** Defines `Spec`: the fair behaviours. `actions` are the disjuncts of `Next`. */
 export function defineSpec(
   instance: ModelInstance,
   fair: readonly FairStep[],
+  actions: readonly string[],
   features: Features,
   module: Module,
 ): void {
@@ -31,8 +35,12 @@ export function defineSpec(
     module.write(`${name} == ${within}(${stepOf(one, instance, features, module)})`)
     return one.strong ? `SF_vars(${name}) \\/ []<>ENABLED (${name} /\\ UNCHANGED vars)` : weak(name)
   })
-  module.write(`Continues == ${weak('Next')}`)
-  const all = ['Init', '[][Next]_vars', 'Continues', ...conditions]
+  if (instance.model.fair.length === 0) {
+    const progress = actions.filter(one => !faults.test(one)).map(one => `(${one})`)
+    module.write(`Continues == ${weak(`(ENABLED (${progress.join(' \\/ ') || 'FALSE'}) /\\ Next)`)}`)
+    conditions.push('Continues')
+  }
+  const all = ['Init', '[][Next]_vars', ...conditions]
   module.write(['Spec ==', ...all.map(one => `  /\\ ${one}`)].join('\n'))
 }
 
@@ -93,8 +101,11 @@ export function whyNotTemporal({ each = [] }: TProperty, { fair }: ModelInstance
   return each.some(one => readsState(one.source)) ? 'its `for` ranges over the state' : undefined
 }
 
-/** The temporal formula of a liveness property. A behaviour that leaves the bounds satisfies it. */
-export function temporalFormula(property: TProperty, scope: Scope, isBounded: boolean): Code {
+/**
+ * The temporal formula of a liveness property. A behaviour stutters once it has left the bounds, so TLC reports as a violation what
+ * Muster reports as undecided. One that leaves the `assumed` bounds satisfies the formula.
+ */
+export function temporalFormula(property: TProperty, scope: Scope, assumed: boolean): Code {
   const { each = [], temporal, condition, goal } = property
   const bodyOf = (one: TExpr) => (each.length > 0 && one.kind === 'quantified' ? one.body : one)
   const nest = (depth: number, inside: Scope): Code => {
@@ -107,7 +118,7 @@ export function temporalFormula(property: TProperty, scope: Scope, isBounded: bo
     const formula = goal
       ? `${part(condition)} ~> ${part(goal)}`
       : `${temporal === 'eventually' ? '<>' : '[]<>'}${part(condition)}`
-    return atom(isBounded ? `(<>~Within \\/ (${formula}))` : `(${formula})`)
+    return atom(assumed ? `(<>~WithinAssumed \\/ (${formula}))` : `(${formula})`)
   }
   return nest(0, scope)
 }

@@ -37,7 +37,7 @@ export function properties(
     if (one.temporal !== 'always' && one.temporal !== 'sometimes') {
       const why = one.abstract ? `the refinement of ${one.abstract.name}` : whyNotTemporal(one, instance)
       if (why === undefined) {
-        const formula = temporalFormula(one, scopeOf(one, module), model.bounds.length > 0)
+        const formula = temporalFormula(one, scopeOf(one, module), model.assumedBounds.length > 0)
         module.define(name, [], formula, [...one.doc, one.text])
         live.set(one.name, name)
       } else leftOut.push(`${one.temporal} ${one.name}: ${why}.`)

@@ -1,3 +1,4 @@
+import { losesWithinQueues } from '../../lang/reads-state.ts'
 import { atom, record, setOf } from './code.ts'
 import { expr } from './expr.ts'
 import { faultHelpers, nodeFaults } from './faults.ts'
@@ -22,7 +23,7 @@ export function worldOperators(instance: ModelInstance, features: Features, modu
   if (features.budgets.size > 0) module.write("Spend(what) == left[what] > 0 /\\ left' = [left EXCEPT ![what] = @ - 1]")
   module.write(monitorOperators(instance, features, module))
   const faults = faultHelpers(instance, features)
-  const links = linkOperators(world, features)
+  const links = linkOperators(world, features, losesWithinQueues(model))
   const views = viewOperators(instance, features, (of, name) => module.field(of, name))
   const plain = features.links || features.views ? [] : [stepped(features)]
   const operators = operatorChoices(instance, module)
@@ -43,9 +44,11 @@ export function worldOperators(instance: ModelInstance, features: Features, modu
   })
   const disjuncts = names.length > 0 ? names.map(name => `     \\/ ${name}`) : ['     \\/ FALSE']
   if (bounds.length > 0) module.write(`Within == ${bounds.join(' /\\ ')}`)
+  const assumed = bounds.filter((_, i) => model.assumedBounds.includes(model.bounds[i]?.name ?? ''))
+  if (assumed.length > 0) module.write(`WithinAssumed == ${assumed.join(' /\\ ')}`)
   const within = bounds.length > 0 ? ['  /\\ Within'] : []
   module.write(['Next ==', ...within, `  /\\ ${disjuncts.join('\n').trimStart()}`].join('\n'))
-  if (typeof instance.fair === 'object') defineSpec(instance, instance.fair, features, module)
+  if (typeof instance.fair === 'object') defineSpec(instance, instance.fair, names, features, module)
 }
 
 /** Defines `Stepped` for a world without links or views. */

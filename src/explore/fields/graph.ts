@@ -1,4 +1,5 @@
 import type { Built, Explicit, Reader } from '../live/explicit.ts'
+import { progressing } from '../live/graph.ts'
 import { FairLabels } from '../live/labels.ts'
 import type { Parts } from '../state/parts.ts'
 import { kindOf } from '../world/actions.ts'
@@ -22,7 +23,7 @@ export function* graphOf(engine: Searched, parts: Parts): Generator<Built, Expli
   let edge = 0
   const visit = (operator: number, to: number): void => {
     target[edge] = to
-    label[edge++] = operator < 0 ? -1 : labels.of(kindOf.operator, 0, operator)
+    label[edge++] = operator < 0 ? progressing : labels.of(kindOf.operator, 0, operator)
   }
   const expand = (from: number, to: number): void => {
     for (let state = from; state < to; state++) {

@@ -28,7 +28,7 @@ const workers = (property: string, stuck = 0, own = '') => `
     nodes odd: 1 of Workers { stuck: ${stuck} }
     world { operator Submit(job in 1 .. 2) at any node <= 2 }
     monitors Ledger
-    fair weak timers
+    fair weak timers, operators
     ${property}
   }`
 const report = (text: string) => explore(closedOf(text))

@@ -3,6 +3,9 @@ import { propertyValueOf } from '../state/property-evaluator.ts'
 import type { Explicit, Reader } from './explicit.ts'
 import type { Formula } from './violation.ts'
 
+/** `instance` is present for a property with `for`. */
+export type Instance = Formula & { readonly instance?: string }
+
 /** The first state in which evaluating the instances of a property raises a runtime error. */
 interface Breached {
   readonly state: number
@@ -10,10 +13,7 @@ interface Breached {
 }
 
 /** Translates a property into formulas on a graph: one formula or, with `for`, one for each instance that is ever due. */
-export function formulasOf(
-  property: ClosedProperty,
-  graph: Explicit,
-): (Formula & { readonly instance?: string })[] | Breached {
+export function formulasOf(property: ClosedProperty, graph: Explicit): Instance[] | Breached {
   const kind = property.temporal as Formula['kind']
   const before = graph.reader(property)
   const after = property.goal ? graph.reader(property.goal) : before
@@ -44,7 +44,7 @@ export function formulasOf(
 }
 
 /** Turns a condition into a predicate on states. It is false in the root, and where it raises a runtime error. */
-function predicate(reader: Reader, holds: (view: View) => boolean): (state: number) => boolean {
+export function predicate(reader: Reader, holds: (view: View) => boolean): (state: number) => boolean {
   const value = reader(view => propertyValueOf(() => holds(view)))
   return state => value(state) === true
 }

@@ -1,21 +1,26 @@
+/** The label of an action that need never be taken: a fault, or one that a model with `fair` clauses does not name. */
+export const optional = -1
+/** The label of an action without fairness that nevertheless keeps a behaviour going: none ends where it is enabled. */
+export const progressing = -2
+
 /** A finite state graph with fairness labels, on which liveness is decided. State 0 is the initial state. */
 export interface Graph {
   readonly size: number
   /** The edges of state `s` are those from `first[s]` up to `first[s + 1]`, in the order of its actions. */
   readonly first: Int32Array
   readonly target: Int32Array
-  /** By edge, the fair action to which it belongs, or -1. Several edges of one state may have the same label. */
+  /** By edge, the fair action to which it belongs, or one of the two above. Several edges of one state may have the same label. */
   readonly label: Int32Array
   /** By fair action, whether it is strongly fair rather than weakly. */
   readonly strong: readonly boolean[]
-  /** Whether a state is outside a bound, so that its successors are unknown. A run that reaches it is not checked. */
+  /** Whether a state is outside a bound, so that its successors are unknown. */
   readonly open: (state: number) => boolean
 }
 
 /** A set of states: 1 for a member, 0 for any other. */
 export type Region = Uint8Array
 
-/** A path of edges from state 0. With `loop` it is a lasso whose cycle begins at that index; otherwise it ends in a deadlock. */
+/** A path of edges from state 0. With `loop` it is a lasso whose cycle begins at that index; otherwise it ends there. */
 export interface Run {
   readonly edges: readonly number[]
   readonly loop?: number

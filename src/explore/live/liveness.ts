@@ -1,26 +1,30 @@
 /*
  * Liveness checking, after the safety search. `explicit` builds the state graph, and `formulas` turns a property into predicates on its
- * states. `violation` looks for a deadlock or a fair strongly connected component (`components`, `fair`) that avoids the goal, and
- * `lasso` builds the counterexample.
+ * states. `violation` looks for an end or a fair strongly connected component (`components`, `fair`) that avoids the goal, and
+ * `lasso` builds the counterexample. `exits` finds the runs that leave the bounds first.
  */
 
-import type { ClosedProperty } from '../model/closed.ts'
+import type { ClosedModel, ClosedProperty } from '../model/closed.ts'
 import { replay } from '../results/path.ts'
-import type { Conclusion, Finding, Phase } from '../results/report.ts'
+import type { Conclusion, Finding, Phase, Undecided } from '../results/report.ts'
 import type { Space } from '../world/space.ts'
+import { exitsOf, leavingRuns } from './exits.ts'
 import type { Built, Explicit } from './explicit.ts'
-import { formulasOf } from './formulas.ts'
+import { formulasOf, type Instance } from './formulas.ts'
 import { type Run, sourceOf } from './graph.ts'
+import { endOf } from './lasso.ts'
+import { missingFairness } from './missing-fairness.ts'
 import { scratchBytes } from './scratch.ts'
-import { isTested, stemTo, violation } from './violation.ts'
+import { isDeadlock, isTested, stemTo, violation } from './violation.ts'
 
 export function isLive({ temporal }: ClosedProperty): boolean {
   return temporal === 'leadsTo' || temporal === 'eventually' || temporal === 'always eventually'
 }
 
 /**
- * Checks `leadsTo`, `eventually` and `always eventually` on all fair, maximal runs. A run that leaves the model's bounds is not
- * checked, and a property that only such runs could violate is vacuous. A counterexample is a lasso (`loop`) or ends in a deadlock.
+ * Checks `leadsTo`, `eventually` and `always eventually` on all fair runs. A counterexample is a lasso (`loop`), or ends where no
+ * action has to be taken. A run that leaves the bounds while a goal is due leaves its property undecided, unless the model assumes
+ * that bound. A property that only such assumed runs could violate is vacuous.
  * `safe` is the conclusion of the safety search. `building` builds the graph. The memory that a phase yields includes what it is
  * about to allocate.
  */
@@ -36,27 +40,68 @@ export function* liveness(
   // Without an initial state there is no run.
   if (space.hasRoot && graph.size === 1) return safe
   const findings: Finding[] = []
+  const undecided: Undecided[] = []
+  const assumed = redeliveryNotes(space.model)
   const vacuous = [...safe.vacuous]
+  const exits = exitsOf(space.model, graph)
   for (const property of properties.filter(isLive)) {
-    const phase = { name: `liveness of ${property.name}`, bytes: graph.bytes + scratchBytes * graph.size }
+    const { name, temporal, text } = property
+    const phase = { name: `liveness of ${name}`, bytes: graph.bytes + scratchBytes * graph.size }
     yield phase
     const formulas = formulasOf(property, graph)
+    if ('breach' in formulas) {
+      findings.push(
+        findingOf(space, graph, name, { text: formulas.breach, edges: stemTo(graph, formulas.state) ?? [] }),
+      )
+      continue
+    }
     const found = yield* counterexample(property, formulas, graph, phase)
     if (found) {
-      const { edges, ...rest } = found
-      const path = edges.map(edge => edge - (graph.first[sourceOf(graph, edge)] as number))
-      findings.push({ property: property.name, ...rest, length: path.length, path, steps: replay(space, path).steps })
-    } else if (hasNoInstance(property, formulas)) vacuous.push(`an instance of ${property.temporal} ${property.name}`)
-    else if (bounds.length > 0 && !isSwitchedOff(property) && Array.isArray(formulas) && !isTested(graph, formulas))
-      vacuous.push(`a fair behaviour within the bounds that tests ${property.temporal} ${property.name}`)
+      findings.push(withMissingFairness(space, findingOf(space, graph, name, found)))
+      continue
+    }
+    const leaving = yield* leavingRuns(graph, formulas, exits, phase)
+    const open = leaving.find(one => !one.exit.assumed)
+    if (open) {
+      const run = { ...open.run, text: withInstance(text, open.run.instance) }
+      undecided.push({ bound: open.exit.bound, run: findingOf(space, graph, name, run) })
+    } else if (hasNoInstance(property, formulas)) vacuous.push(`an instance of ${temporal} ${name}`)
+    else if (bounds.length > 0 && !isSwitchedOff(property) && !isTested(graph, formulas))
+      vacuous.push(`a fair behaviour within the bounds that tests ${temporal} ${name}`)
+    for (const { exit } of leaving.filter(one => one.exit.assumed))
+      assumed.push(`${name} is not checked on the runs that leave the bound ${exit.bound} before its goal`)
   }
   if (findings.length > 0) return { ...safe, verdict: 'violated', findings }
-  return vacuous.length > safe.vacuous.length ? { ...safe, verdict: 'vacuous', vacuous } : safe
+  const concluded = { ...safe, vacuous, ...(assumed.length > 0 && { assumed }) }
+  if (undecided[0]) return { ...concluded, verdict: 'incomplete', limit: `bound ${undecided[0].bound}`, undecided }
+  return vacuous.length > 0 ? { ...concluded, verdict: 'vacuous' } : concluded
+}
+
+function findingOf(space: Space, graph: Explicit, property: string, { edges, ...rest }: Counterexample): Finding {
+  const path = edges.map(edge => edge - (graph.first[sourceOf(graph, edge)] as number))
+  return { property, ...rest, length: path.length, path, steps: replay(space, path).steps }
+}
+
+function withMissingFairness(space: Space, finding: Finding): Finding {
+  const clauses = missingFairness(space, finding.path, finding.loop)
+  return clauses.length > 0 ? { ...finding, missingFairness: clauses } : finding
+}
+
+/** Such a network keeps no record of what it has delivered, so a duplicate is as much obliged to arrive as the original. */
+function redeliveryNotes({ world, fair }: ClosedModel): string[] {
+  const obliged = fair.length === 0 || fair.some(one => one.what === 'deliver')
+  return world.duplicating === Number.POSITIVE_INFINITY && obliged
+    ? ['every message arrives again and again, since `duplicating` has no budget']
+    : []
+}
+
+function withInstance(text: string, instance: string | undefined): string {
+  return instance ? `${text}, with ${instance}` : text
 }
 
 /** Whether the `for` of a property ranges over nothing. For `leadsTo`, the safety search reports that as an antecedent that never held. */
-function hasNoInstance({ temporal }: ClosedProperty, formulas: ReturnType<typeof formulasOf>): boolean {
-  return temporal !== 'leadsTo' && Array.isArray(formulas) && formulas.length === 0
+function hasNoInstance({ temporal }: ClosedProperty, formulas: readonly Instance[]): boolean {
+  return temporal !== 'leadsTo' && formulas.length === 0
 }
 
 /** A derived model disables a property by restating it as `true`. */
@@ -69,20 +114,25 @@ type Counterexample = Run & Pick<Finding, 'text' | 'instance'>
 /** Finds a counterexample to a property. If several instances are violated, the shortest is returned. */
 function* counterexample(
   property: ClosedProperty,
-  formulas: ReturnType<typeof formulasOf>,
+  formulas: readonly Instance[],
   graph: Explicit,
   phase: Phase,
 ): Generator<Phase, Counterexample | undefined> {
-  if ('breach' in formulas) return { text: formulas.breach, edges: stemTo(graph, formulas.state) ?? [] }
   let best: Counterexample | undefined
   for (const { instance, ...formula } of formulas) {
     yield phase
     // Without `for` the order stays: models state the lengths that it gives in `expect`.
     const run = violation(graph, formula, instance !== undefined)
     if (!run || (best && best.edges.length <= run.edges.length)) continue
-    const end = run.loop === undefined ? ': deadlock, no action is enabled and the goal is not reached' : ''
-    const text = `${property.text}${instance ? `, with ${instance}` : ''}${end}`
+    const text = withInstance(property.text, instance) + endText(graph, run)
     best = { text, ...run, ...(instance && { instance }) }
   }
   return best
+}
+
+function endText(graph: Explicit, { edges, loop }: Run): string {
+  if (loop !== undefined) return ''
+  return isDeadlock(graph, endOf(graph, 0, edges))
+    ? ': deadlock, no action is enabled and the goal is not reached'
+    : ': the run may end here without the goal, since only faults or actions without fairness are enabled'
 }

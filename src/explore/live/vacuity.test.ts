@@ -13,7 +13,7 @@ function reportOf(parts: string, operators = 'operator Go at 1'): Report {
       on Rest { when x == 1 and not resting  resting := true }
     }
     stack Pairs = Pair
-    model Counting { nodes 1 of Pairs world { ${operators} } within few: 1.x < 3 fair weak operators ${parts} }`)
+    model Counting { nodes 1 of Pairs world { ${operators} } within few: 1.x < 3 assume within few fair weak operators ${parts} }`)
   const report = explore(model)
   const deep = depthFirst(model, noLimits)
   let step = deep.next()

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { type Graph, type Run, sourceOf } from './graph.ts'
+import { type Graph, optional, type Run, sourceOf } from './graph.ts'
 import { type Formula, violation } from './violation.ts'
 
 interface Drawn {
@@ -16,7 +16,7 @@ const drawn: fc.Arbitrary<Drawn> = fc.integer({ min: 1, max: 5 }).chain(size => 
   const state = fc.integer({ min: 0, max: size - 1 })
   return fc.record({
     size: fc.constant(size),
-    edges: fc.array(fc.record({ from: state, to: state, label: fc.integer({ min: -1, max: 2 }) }), {
+    edges: fc.array(fc.record({ from: state, to: state, label: fc.integer({ min: -2, max: 2 }) }), {
       maxLength: 3 * size,
     }),
     strong: fc.array(fc.boolean(), { minLength: 3, maxLength: 3 }),
@@ -67,7 +67,8 @@ function broken(graph: Graph, formula: Formula): boolean {
       ? [0].filter(without)
       : all.filter(one => without(one) && (formula.kind === 'always eventually' || formula.condition(one)))
   const bad = reach(starts, without)
-  if ([...bad].some(state => !graph.open(state) && edgesOf(graph, state).length === 0)) return true
+  if ([...bad].some(state => !graph.open(state) && edgesOf(graph, state).every(edge => graph.label[edge] === optional)))
+    return true
   for (let bits = 1; bits < 2 ** graph.size; bits++) {
     const set = all.filter(state => (bits >> state) & 1)
     if (!set.every(state => bad.has(state))) continue
@@ -93,7 +94,7 @@ function verify(graph: Graph, run: Run, formula: Formula): void {
   }
   const last = states.at(-1) as number
   if (run.loop === undefined) {
-    expect(edgesOf(graph, last)).toEqual([])
+    expect(edgesOf(graph, last).filter(edge => graph.label[edge] !== optional)).toEqual([])
     expect(graph.open(last)).toBe(false)
   } else {
     expect(states[run.loop]).toBe(last)

@@ -1,10 +1,10 @@
 import { IntList } from '../tables/int-list.ts'
 import { components } from './components.ts'
 import { fairPart } from './fair.ts'
-import { type Graph, type Region, type Run, regionOf } from './graph.ts'
+import { type Graph, optional, type Region, type Run, regionOf } from './graph.ts'
 import { lasso, type Path, shortestPath } from './lasso.ts'
 
-/** A liveness property of all fair, maximal runs, given as predicates on state indices. */
+/** A liveness property of all fair runs, given as predicates on state indices. */
 export type Formula =
   | { readonly kind: 'eventually'; readonly goal: (state: number) => boolean }
   | { readonly kind: 'always eventually'; readonly goal: (state: number) => boolean }
@@ -15,15 +15,16 @@ export type Formula =
     }
 
 /**
- * Finds a fair run that violates the property, if there is one. Such a run stays for ever among states without the goal, or deadlocks
- * in one. `nearest` tries the components closest to the initial state first, which gives shorter runs.
+ * Finds a fair run that violates the property, if there is one. Such a run stays for ever among states without the goal, or ends
+ * in one where all actions are optional. A deadlock is preferred to a cycle, and that to any other end, because models state the
+ * lengths of their counterexamples. `nearest` tries the components closest to the initial state first,
+ * which gives shorter runs.
  */
 export function violation(graph: Graph, formula: Formula, nearest = false): Run | undefined {
   const { without, starts } = obligationsOf(graph, formula)
   if (starts.length === 0) return undefined
-  const fromInitial = ({ start, edges }: Path) => [...(stemTo(graph, start) as readonly number[]), ...edges]
-  const ends = hasEnd(graph) && shortestPath(graph, starts, without, { state: state => isEnd(graph, state) })
-  if (ends) return { edges: fromInitial(ends) }
+  const deadlock = runTo(graph, { without, starts }, state => isDeadlock(graph, state))
+  if (deadlock) return deadlock
   const loops = components(graph, without, starts, graph.size)
   const order = Int32Array.from({ length: loops.count }, (_, i) => i)
   if (nearest) {
@@ -36,9 +37,27 @@ export function violation(graph: Graph, formula: Formula, nearest = false): Run 
     const fair = new Uint8Array(graph.size)
     for (const state of part) fair[state] = 1
     const path = shortestPath(graph, starts, without, { state: state => fair[state] === 1 }) as Path
-    return lasso(graph, fromInitial(path), fair)
+    return lasso(graph, fromInitial(graph, path), fair)
   }
-  return undefined
+  return runTo(graph, { without, starts }, state => mayEnd(graph, state))
+}
+
+/** Finds a run that reaches a state `outside` the bounds while its goal is due. Every finite run is the beginning of a fair one. */
+export function leavingRun(graph: Graph, formula: Formula, outside: (state: number) => boolean): Run | undefined {
+  return runTo(graph, obligationsOf(graph, formula), outside)
+}
+
+/** A run to a wanted state, from a moment at which the goal is due and without reaching it. */
+function runTo(graph: Graph, { without, starts }: Obligations, wanted: (state: number) => boolean): Run | undefined {
+  // Most graphs have no such state, and a scan is cheaper than a search.
+  let some = 0
+  while (some < graph.size && !(without[some] === 1 && wanted(some))) some++
+  const path = some < graph.size ? shortestPath(graph, starts, without, { state: wanted }) : undefined
+  return path && { edges: fromInitial(graph, path) }
+}
+
+function fromInitial(graph: Graph, { start, edges }: Path): number[] {
+  return [...(stemTo(graph, start) as readonly number[]), ...edges]
 }
 
 /**
@@ -46,11 +65,7 @@ export function violation(graph: Graph, formula: Formula, nearest = false): Run 
  * or every goal that becomes due is reached before a bound is.
  */
 export function isTested(graph: Graph, formulas: readonly Formula[]): boolean {
-  const isDecided = (one: Formula) => {
-    if (one.kind === 'always eventually') return false
-    const { without, starts } = obligationsOf(graph, one)
-    return !shortestPath(graph, starts, without, { state: graph.open })
-  }
+  const isDecided = (one: Formula) => one.kind !== 'always eventually' && !leavingRun(graph, one, graph.open)
   if (formulas.every(isDecided)) return true
   const condition = (state: number) =>
     formulas.some(one => (one.kind === 'leadsTo' ? one.condition(state) : state === 0))
@@ -59,7 +74,12 @@ export function isTested(graph: Graph, formulas: readonly Formula[]): boolean {
 }
 
 /** The states in which the goal does not hold, and those of them in which it is due. */
-function obligationsOf(graph: Graph, formula: Formula): { readonly without: Region; readonly starts: Int32Array } {
+interface Obligations {
+  readonly without: Region
+  readonly starts: Int32Array
+}
+
+function obligationsOf(graph: Graph, formula: Formula): Obligations {
   const without = regionOf(graph, state => !formula.goal(state))
   const size = formula.kind === 'eventually' ? 1 : graph.size
   const starts = new IntList(size)
@@ -68,12 +88,13 @@ function obligationsOf(graph: Graph, formula: Formula): { readonly without: Regi
   return { without, starts: starts.values }
 }
 
-function hasEnd(graph: Graph): boolean {
-  for (let state = 0; state < graph.size; state++) if (isEnd(graph, state)) return true
-  return false
+function mayEnd({ first, label, open }: Graph, state: number): boolean {
+  for (let edge = first[state] as number; edge < (first[state + 1] as number); edge++)
+    if (label[edge] !== optional) return false
+  return !open(state)
 }
 
-function isEnd(graph: Graph, state: number): boolean {
+export function isDeadlock(graph: Graph, state: number): boolean {
   return graph.first[state] === graph.first[state + 1] && !graph.open(state)
 }
 

@@ -5,6 +5,7 @@ import { type List, rec, type Value } from '../../core/value.ts'
 import { type StateRead, stateReadBy } from '../../lang/forms.ts'
 import { type Environment, evaluate } from '../../lang/interpret/evaluate.ts'
 import { partsOf, partsOfStmt, statementsIn } from '../../lang/interpret/walk.ts'
+import { losesWithinQueues } from '../../lang/reads-state.ts'
 import type { TExpr, TFn, TModel, TOperator, TProgram, TProperty, TScheduled, TWorld } from '../../lang/typed.ts'
 import { renumbered } from '../tables/packing.ts'
 import { antecedentsOf } from './antecedents.ts'
@@ -128,6 +129,9 @@ export function close(model: TModel, program: TProgram, machineOf: (name: string
     bounds: model.bounds.map(property),
     ...(model.begins && { begins: property(model.begins) }),
     fair: model.fair,
+    fairNames: model.fairNames,
+    assumedBounds: model.assumedBounds,
+    losesWithin: losesWithinQueues(model),
   }
 }
 

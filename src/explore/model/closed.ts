@@ -2,7 +2,7 @@ import type { AnyMachine, Input, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { List, Value } from '../../core/value.ts'
 import type { Temporal } from '../../lang/tree.ts'
-import type { TFair, TProgram, TWorld } from '../../lang/typed.ts'
+import type { TFair, TFairName, TProgram, TWorld } from '../../lang/typed.ts'
 import type { Antecedent } from './antecedents.ts'
 
 /** A closed system, ready to be explored: the linked and configured machines, their environment (`world`) and the properties. */
@@ -38,6 +38,10 @@ export interface ClosedModel {
   /** `sometimes` properties for vacuity detection: if one never holds, the property that it comes from was not tested. */
   readonly antecedents: readonly ClosedProperty[]
   readonly fair: readonly TFair[]
+  readonly fairNames: readonly TFairName[]
+  readonly assumedBounds: readonly string[]
+  /** A lossy queue loses messages at any position (see `losesWithinQueues`). */
+  readonly losesWithin: boolean
   /** The messages of `require` clauses that refused a configuration. A model with any cannot be explored. */
   readonly refused: readonly string[]
 }

@@ -55,6 +55,8 @@ export function hasKernel(model: ClosedModel): boolean {
   const { world, schedule } = model
   // Properties cannot read message bits, and kernels do not expand a state while they check it.
   if (checksDeadlock(model) || (world.transport === 'soup' && readsInFlight(model))) return false
+  // Kernels see only the heads of queues.
+  if (model.losesWithin) return false
   // An entry of the step cache has one result.
   if (model.nodes.some(one => chooses(one.stack))) return false
   // Kernels do not count faults that have no budget of their own.

@@ -51,10 +51,26 @@ export class CandidateSets {
         if (target !== nowhere && (abstract.value(target) === value || abstract.value(target) === unobserved))
           found.add(target)
     }
-    const states = Int32Array.from(found).sort()
-    const next = this.#sets.id(`${value} ${cut} ${states.join()}`, () => ({ value, states, cut }))
+    const next = this.#intern(value, found, cut)
     this.#after.set(set, value, next)
     return next
+  }
+
+  /** The set after all these values, together with `direct`, which has seen only the last of them. */
+  *alsoThrough(set: number, values: readonly number[], direct: number): Generator<void, number> {
+    let stepwise = set
+    for (const value of values) {
+      const known = this.known(stepwise, value)
+      stepwise = known < 0 ? yield* this.follow(stepwise, value) : known
+    }
+    if (stepwise === direct) return direct
+    const [one, other] = [this.at(direct), this.at(stepwise)]
+    return this.#intern(one.value, new Set([...one.states, ...other.states]), one.cut ?? other.cut)
+  }
+
+  #intern(value: number, found: ReadonlySet<number>, cut: string | undefined): number {
+    const states = Int32Array.from(found).sort()
+    return this.#sets.id(`${value} ${cut} ${states.join()}`, () => ({ value, states, cut }))
   }
 
   /** The ids of the values that the abstract model could show next. */

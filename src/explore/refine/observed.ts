@@ -24,6 +24,7 @@ export class Observed {
   readonly #valueByProjection = new Map<number, number>()
   readonly #valueByState: number[] = []
   readonly #successors: (readonly number[] | undefined)[] = []
+  readonly #passing = new Map<number, ReadonlyMap<number, readonly number[]>>()
   #edges = 0
   /** State 0, which with `initially` only leads to the initial states; none after a runtime error. */
   readonly initial: readonly number[]
@@ -63,12 +64,24 @@ export class Observed {
     const known = this.#successors[index]
     if (known || this.beyond(index) !== undefined) return known
     const targets: number[] = []
-    this.#space.expand(this.#store.read(index, this.#state), (_kind, _node, _arg, outcome) => {
+    const passing = new Map<number, readonly number[]>()
+    this.#space.expand(this.#store.read(index, this.#state), (_kind, node, _arg, outcome) => {
+      if (outcome?.passed)
+        passing.set(
+          targets.length,
+          outcome.passed.map(local => this.#valueOf(this.#state.with(node, local))),
+        )
       targets.push(outcome?.breach !== undefined || outcome?.unhandled ? nowhere : this.#add())
     })
-    this.#edges += targets.length
+    if (passing.size > 0) this.#passing.set(index, passing)
+    this.#edges += targets.length + 12 * passing.size
     this.#successors[index] = targets.slice()
     return targets
+  }
+
+  /** For an action of an expanded state that merges steps with a crash: the mapped values after each of those steps. */
+  passedValues(index: number, action: number): readonly number[] | undefined {
+    return this.#passing.get(index)?.get(action)
   }
 
   #add(): number {

@@ -91,6 +91,8 @@ class Refinement {
         const value = this.#concrete.value(target)
         let next = this.#sets.known(set, value)
         if (next < 0) next = yield* this.#sets.follow(set, value)
+        const passed = this.#concrete.passedValues(this.#part(pair, 0), action)
+        if (passed) next = yield* this.#sets.alsoThrough(set, [...passed, value], next)
         const violation = next === set ? undefined : this.#violation(set, next)
         if (violation) return this.#finding(this.#pathTo(pair, action), violation)
         const undecided = next !== set && this.#sets.at(next).states.length === 0
@@ -113,7 +115,7 @@ class Refinement {
     if ('breach' in after) return { text: after.breach }
     if (states.length > 0) return undefined
     const { name } = this.#model
-    const { cut } = this.#sets.at(from)
+    const { cut } = this.#sets.at(to)
     if (cut !== undefined) {
       this.undecided ??= `bound ${cut} of ${name}`
       return undefined

@@ -39,10 +39,18 @@ export interface Finding {
   readonly loop?: number
   /** For a property with `for`: the instance that fails, such as `c = 2`. */
   readonly instance?: string
+  /** For liveness: `fair` clauses, each of which rules this run out. */
+  readonly missingFairness?: readonly string[]
   /** For `refines`: the abstract model's expressions around the step that it cannot take. An initial state has no `before`. */
   readonly mapped?: readonly { readonly expression: string; readonly before?: string; readonly after: string }[]
   /** For a finding without steps: the steps before the search, which start the nodes and lead to `begins`. */
   readonly leadIn?: readonly StepReport[]
+}
+
+/** A run that leaves a bound while the goal of a liveness property is due. */
+export interface Undecided {
+  readonly bound: string
+  readonly run: Finding
 }
 
 export interface Report {
@@ -57,6 +65,9 @@ export interface Report {
   readonly findings: readonly Finding[]
   /** `sometimes` properties and antecedents that never held, faults that never occurred, and liveness that was not tested. */
   readonly vacuous: readonly string[]
+  readonly undecided?: readonly Undecided[]
+  /** What the verdict on liveness takes for granted, apart from fairness. */
+  readonly assumed?: readonly string[]
   /** Conjuncts of `no x: A and B` that held in no state. They do not change the verdict. */
   readonly neverTrue?: readonly string[]
   /** Conditions that were only ever true, only ever false, or never evaluated. */
@@ -86,7 +97,7 @@ export interface Report {
 
 /** How a search ended. */
 export type Conclusion = Pick<Report, 'verdict' | 'findings' | 'vacuous'> &
-  Partial<Pick<Report, 'neverTrue' | 'limit' | 'phase' | 'unseen' | 'grew' | 'growing'>>
+  Partial<Pick<Report, 'neverTrue' | 'undecided' | 'assumed' | 'limit' | 'phase' | 'unseen' | 'grew' | 'growing'>>
 
 /** A search that is saved to be resumed later. */
 export interface SavedSearch {

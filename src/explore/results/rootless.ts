@@ -19,5 +19,12 @@ export function firstStep({ path, length }: Finding): number {
 export function withoutRoot(space: Space, report: Report): Report {
   if (!space.hasRoot) return report
   const findings = report.findings.map(one => withoutChoice(space, one))
-  return { ...report, distinct: report.distinct - 1, generated: report.generated - 1, findings }
+  const undecided = report.undecided?.map(one => ({ ...one, run: withoutChoice(space, one.run) }))
+  return {
+    ...report,
+    ...(undecided && { undecided }),
+    distinct: report.distinct - 1,
+    generated: report.generated - 1,
+    findings,
+  }
 }

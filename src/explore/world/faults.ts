@@ -35,12 +35,11 @@ export class Faults {
     this.#successor.reset()
     this.#successor.surroundings = spent
     this.#successor.down(node, outcome.torn)
-    this.#report(
-      kindOf.crashWithin,
-      node,
-      input,
-      outcome.chosen === undefined ? undefined : { ...emptyOutcome, chosen: outcome.chosen },
-    )
+    this.#report(kindOf.crashWithin, node, input, {
+      ...emptyOutcome,
+      ...(outcome.chosen !== undefined && { chosen: outcome.chosen }),
+      passed: [outcome.next],
+    })
   }
 
   expandNodes(state: Int32Array): void {
@@ -94,6 +93,25 @@ export class Faults {
       this.#successor.reset()
       this.#successor.surroundings = world.pause(paused ? now : spent, node, !paused)
       this.#report(paused ? kindOf.resume : kindOf.pause, node, 0)
+    }
+  }
+
+  /** Loses a message behind the head of a queue. Of equal neighbours only the first is tried, since the result is the same. */
+  expandQueuedLosses(state: Int32Array): void {
+    const { inboxes, inboxAt, locals } = this.#parts
+    const spent = this.#spend(state, budgetIndex.lossy)
+    if (spent < 0) return
+    for (const [node, inbox] of inboxes.entries()) {
+      const letters = inbox.contents(state[inboxAt + node] as number)
+      const senderOf = (letter: number): number => (locals[node] as Locals).sender(inbox.input(letter))
+      for (const [i, letter] of letters.entries()) {
+        const before = letters[i - 1]
+        if (before === undefined || before === letter || senderOf(before) !== senderOf(letter)) continue
+        this.#successor.reset()
+        this.#successor.surroundings = spent
+        this.#successor.set(inboxAt + node, inbox.adopt(letters.toSpliced(i, 1)))
+        this.#report(kindOf.lose, node, inbox.input(letter))
+      }
     }
   }
 

@@ -75,3 +75,29 @@ test.each(['datagram', 'soup', 'stream'])('the reductions keep the verdict under
     ]).toEqual([verdict, verdict])
   }
 })
+
+test.each([
+  ['durable', 'holds'],
+  ['state', 'violated'],
+])('refinement sees each step that a kill has saved: with %s it is %s', (kept, verdict) => {
+  const model = closedOf(
+    `
+    signal Add
+    signal Added
+    machine Counter {
+      ${kept} { n: int = 0 }
+      on Add { when n < 3  n := n + 1  emit Added }
+    }
+    stack Counters = Counter
+    model Steady {
+      nodes 1 of Counters
+      world { operator Add at 1 }
+    }
+    model Killed of Steady {
+      world { kills <= 1 }
+      refines byOnes: Steady { 1.n as 1.n }
+    }`,
+    'Killed',
+  )
+  expect(explore(model).verdict).toBe(verdict)
+})

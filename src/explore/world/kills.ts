@@ -9,9 +9,9 @@ import type { Successor } from './successor.ts'
 
 type ReportAction = (kind: number, node: number, arg: number, outcome?: Outcome) => void
 
-/** The local state and the budgets with which a process ends, and the last signals that its application gave it. */
+/** The local states through which a process ends, its budgets, and the last signals that its application gave it. */
 interface Ending {
-  readonly local: number
+  readonly passed: readonly number[]
   readonly surroundings: number
   readonly given: readonly Named[]
 }
@@ -40,17 +40,18 @@ export class Kills {
     const { emitted } = outcome
     const spent = emitted.length === 0 ? -1 : world.spend(surroundings, budgetIndex.crashes)
     if (spent < 0) return
-    const endings = this.#endings(node, { local: outcome.next, surroundings: spent, given: [] })
+    const endings = this.#endings(node, { passed: [outcome.next], surroundings: spent, given: [] })
     for (let received = 0; received < (monitors.some ? emitted.length : 1); received++)
-      for (const { local, surroundings, given } of endings) {
+      for (const { passed, surroundings, given } of endings) {
         this.#successor.reset()
         this.#successor.surroundings = surroundings
         if (inbox >= 0) this.#successor.set(inboxAt + node, inbox)
         if (received > 0) this.#successor.hear(node, emitted.slice(0, received))
-        this.#successor.down(node, (locals[node] as Locals).crashed(local))
+        this.#successor.down(node, (locals[node] as Locals).crashed(passed.at(-1) as number))
         this.#report(kindOf.crashWithin, node, input, {
           ...emptyOutcome,
           ...(outcome.chosen !== undefined && { chosen: outcome.chosen }),
+          passed,
           why: lossText(emitted.slice(received), given),
         })
       }
@@ -60,14 +61,17 @@ export class Kills {
   #endings(node: number, first: Ending): Ending[] {
     const { model, world, locals, operated } = this.#parts
     const endings = [first]
-    for (const { local, surroundings, given } of endings)
+    for (const { passed, surroundings, given } of endings)
       for (const [i, { operator, at, input }] of model.operators.entries()) {
         if (given.length === signalsAfterKill || !at.includes(node)) continue
         const spent = world.spend(surroundings, budgetIndex.operators + operator)
         if (spent < 0) continue
-        for (const { idle, breach, next } of (locals[node] as Locals).takeAll(local, operated[node]?.[i] as number))
+        for (const { idle, breach, next } of (locals[node] as Locals).takeAll(
+          passed.at(-1) as number,
+          operated[node]?.[i] as number,
+        ))
           if (!idle && breach === undefined)
-            endings.push({ local: next, surroundings: spent, given: [...given, input.signal] })
+            endings.push({ passed: [...passed, next], surroundings: spent, given: [...given, input.signal] })
       }
     return endings
   }

@@ -181,6 +181,7 @@ export class Space {
     if (this.model.schedule.length > 0) this.#schedule.expand(state)
     this.#ticks?.expand(state)
     if (this.parts.orders) this.#expandOpen()
+    if (this.model.losesWithin) this.#faults.expandQueuedLosses(state)
   }
 
   /** Neither a fault nor a tick that changes nothing gets a model out of a deadlock. */

@@ -15,7 +15,7 @@ import {
 } from './context.ts'
 import { deadlockOf, refuseClashes } from './deadlock.ts'
 import { exprOf } from './expr.ts'
-import { fairOf } from './fairness.ts'
+import { assumedOf, fairNamesOf, fairOf } from './fairness.ts'
 import { appliesTo, type Group, groupsOf } from './groups.ts'
 import { type Declared, inEffect } from './overriding.ts'
 import { propertyOf } from './property.ts'
@@ -163,6 +163,8 @@ export function elaborateModel(
     world,
     properties,
     fair: last('fair').flatMap(({ part, module: of }) => fairOf({ program, module: of }, part, groups, world)),
+    fairNames: fairNamesOf(groups, world),
+    assumedBounds: last('assume').flatMap(({ part, module: of }) => assumedOf({ program, module: of }, part, bounds)),
     bounds: inEffect(program, bounds),
     ...(begins && { begins }),
     ...(deadlock && { deadlock }),
