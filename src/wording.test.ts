@@ -9,7 +9,7 @@ const replacements: readonly (readonly [RegExp, string])[] = [
   [/\banew\b/i, 'again'],
   [/\bsurpris/i, 'expected violation'],
   [/\bshortest way\b/i, 'shortest counterexample'],
-  [/\b(life|lives)\b/i, 'incarnation, process start'],
+  [/\b(life|lives)\b(?![ -]cycle)/i, 'incarnation, process start'],
   [/\bwithout a word\b/i, 'uncleanly, silently'],
   [/\bforgive/i, 'clear the fail count'],
   [/\bdrills?\b/i, 'simulation run'],

@@ -759,9 +759,9 @@ function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): voi
       }
     }
     if (msg.kind === 'SwitchOnConsent') {
-      const { ring: ring2, call: call2 } = msg
-      if (x.asked(16, same(ring2, state.formed) && call2.fencer === self && has(state.proposals, call2.node))) {
-        count(x, call2.node, from2)
+      const { ring: ring2, call: own } = msg
+      if (x.asked(16, same(ring2, state.formed) && own.fencer === self && has(state.proposals, own.node))) {
+        count(x, own.node, from2)
         break matched
       }
     }
@@ -784,8 +784,8 @@ function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): voi
         union(state.currentCalls, state.inheritedCalls),
         c2 => c2.fencer === from2 && c2.node === node2,
       )
-      for (const call3 of ended.items) {
-        x.cancel(callTimeout(call3))
+      for (const call2 of ended.items) {
+        x.cancel(callTimeout(call2))
       }
       state.currentCalls = x.wrote(18, without(state.currentCalls, ended))
       state.inheritedCalls = x.wrote(19, without(state.inheritedCalls, ended))
@@ -1009,7 +1009,7 @@ const sites: readonly Site[] = [
   /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 101, column: 9, text: 'currentCalls := currentCalls + { call }', field: 'currentCalls' },
   /* 14 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 12, text: 'isUndone(call.node)' },
   /* 15 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 34, text: 'rotations[call.node].succeeded := {}', field: 'rotations' },
-  /* 16 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 106, column: 41, text: 'Some(ring) == formed and call.fencer == self and call.node in proposals' },
+  /* 16 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 106, column: 40, text: 'Some(ring) == formed and own.fencer == self and own.node in proposals' },
   /* 17 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 110, column: 44, text: 'Some(ring) == formed' },
   /* 18 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 122, column: 9, text: 'currentCalls := currentCalls - ended', field: 'currentCalls' },
   /* 19 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 123, column: 9, text: 'inheritedCalls := inheritedCalls - ended', field: 'inheritedCalls' },
@@ -1127,7 +1127,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: 'a5fc876f0ebae351c824560f050ab6e6486cae69f16753a6e20c63f90dc72a9c',
+  hash: '5221d5dab66f5ac0517ede8ec25f8d6fd1b46d3e049c424c44ae83a408cd94bb',
   config: settings.fields,
   phases: [],
   state: rules.state,

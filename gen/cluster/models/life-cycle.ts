@@ -1042,3 +1042,83 @@ export const Folders: Machine<FoldersConfig, FoldersState> = {
   step: (context, state, input, watch) => takeStep(rulesOfFolders, context, state, input, watch),
   quick: quickStep(rulesOfFolders, copyOfFolders),
 }
+
+export interface SuppliedConfig {}
+
+export interface SuppliedState {
+  readonly armed: SortedSet<Named>
+}
+
+type SuppliedGiven = Given<SuppliedConfig>
+type SuppliedReading = Reading<SuppliedConfig, SuppliedState>
+type SuppliedWork = Work<SuppliedConfig, SuppliedState>
+
+/** The state before `start`. */
+function freshOfSupplied(): SuppliedState {
+  return {
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfSupplied(state: SuppliedState): Open<SuppliedState> {
+  return {
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfSupplied(name: string): Reaction<SuppliedWork> {
+  return match<string, Reaction<SuppliedWork>>(name)
+    .with('start', () => () => {})
+    .with('SaveCib', () => (x, { body, at }) => onSaveCibOfSupplied(x, body as SaveCib, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/life-cycle.mu:386 */
+function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId): void {
+  x.assert(
+    0,
+    'keepsListed',
+    itemAt(stored.current.lineage, 0, '387:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
+  )
+}
+
+const settingsOfSupplied: Settings<SuppliedConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfSupplied: readonly Site[] = [
+  /* 0 */ { kind: 'assert', file, line: 387, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
+]
+
+const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
+  state: [],
+  fresh: freshOfSupplied,
+  react: reactOfSupplied,
+  draft: (before, write) => produce<SuppliedState, Open<SuppliedState>>(before, write),
+}
+
+/** spec/cluster/models/life-cycle.mu:385 */
+export const Supplied: Machine<SuppliedConfig, SuppliedState> = {
+  kind: 'monitor',
+  name: 'Supplied',
+  module: 'cluster/models/life-cycle',
+  hash: '3ac8a350c17af9976f23a9e0f1a9b1176cf998c59ee43a98bc7417246e8e2e33',
+  config: settingsOfSupplied.fields,
+  phases: [],
+  state: rulesOfSupplied.state,
+  timers: [],
+  receives: [],
+  hears: [SaveCibShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfSupplied,
+  rules: rulesOfSupplied,
+  configure: (self, given) => configure(settingsOfSupplied, self, given),
+  initial: (context, kept) => firstState(rulesOfSupplied, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfSupplied, context, state, input, watch),
+  quick: quickStep(rulesOfSupplied, copyOfSupplied),
+}

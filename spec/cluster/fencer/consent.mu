@@ -103,8 +103,8 @@ part of FenceScheduler {
         publishCalls()
         emit QuerySwitchingOff(proposal: call)
       }
-      SwitchOnConsent(ring, call) where Some(ring) == formed and call.fencer == self and call.node in proposals => count(
-        call.node,
+      SwitchOnConsent(ring, own) where Some(ring) == formed and own.fencer == self and own.node in proposals => count(
+        own.node,
         from
       )
       SwitchOnsInFlight(ring, calls) where Some(ring) == formed => {

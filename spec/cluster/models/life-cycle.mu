@@ -20,7 +20,7 @@ use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
 use cluster/replication/introductions: Described, Description, HomeLoaded, SaveHome, SupplyCib, TurnedAway
 use cluster/revisions: Revision
 use cluster/models/cibs: trial, trialNode, value, withOption
-use cluster/models/nodelist: Carried, View, Multicast, Deliver
+use cluster/models/nodelist: View, Multicast, Deliver
 use policy/cib: Location
 
 /// What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and

@@ -85,7 +85,8 @@ mutant FencesReturnedNode of Fencer on FencerDelayed {
 
 /// A reboot through several devices switches on all that lack `provides=unfencing`, whatever their metadata says.
 mutant ReopensFabric of Fencer on FencerAbilities {
-  change `callsOf(l, action)` to `callsOf([d with { automatic: false, onTarget: None, remapped: None } for d in l], action)`
+  change `callsOf(l, action)` to `callsOf(
+    [d with { automatic: false, onTarget: None, remapped: None } for d in l], action)`
   caught by reallyOff
 }
 
