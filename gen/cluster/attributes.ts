@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '5c558b453cf67b5348d2d264a55a33d7f73c938f72a1270e7863ac3f8add115e',
+  hash: 'cf88ddc0fab8b34beddc01e8e7f073dced524a98d955d98db3c625876a0d48f7',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

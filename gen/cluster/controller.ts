@@ -3982,7 +3982,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '3821fb04df1f884e35b86fb52861d9be32d2f599eebedb586c26b3e0de62fa63',
+  hash: '89ed6047a1264d7254dc1758c24d2af5edbbd6d379d82d1379cf26783c1d980e',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

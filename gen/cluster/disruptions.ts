@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '043309c0717c17536e9f535d4a8dbb45d20af1c113e1bf441d45fa977cac4d7b',
+  hash: 'f7731c66c6ec4ae59df8e80882503db1ad62f977aa7a7987e5ca70cee11331d4',
   config: settings.fields,
   phases: [],
   state: rules.state,

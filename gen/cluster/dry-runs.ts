@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '8138f8b616c5da0a449a4a4e5da6ff9848e9e8d6af4597ccbbf3d3c2ce5e4ce8',
+  hash: 'c889148722226416a883ef7cdc8fe2070a4e0440cf7ca931062e1d3bdd66c693',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '597e69936a7fb0f79954db7bebce65188c8a0b0b946456b05a0012e68a850cad',
+  hash: '2d017fee405311796e98a37af1e01430ecf95796f44554ded694844e72c5f6bc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'c97b27b63647d825006463b636ef71f2124b6967b134869b660241cb8c31e617',
+  hash: '89b4cbc30a0a762f089015c5c75c0e2495c5f61af340d3b2856b9ea90774b794',
   config: settings.fields,
   phases: [],
   state: rules.state,

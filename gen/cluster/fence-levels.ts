@@ -262,23 +262,17 @@ export function levelsOf(topology: Topology, action: string): List<List<Device>>
 
 /**
  * The levels for an operator's unfencing, which also restores the power: each is followed by the remaining fabric devices.
- * Devices without `on` are skipped. (spec/cluster/fence-levels.mu:122)
+ * (spec/cluster/fence-levels.mu:121)
  */
 export function restoringLevelsOf(topology: Topology): List<List<Device>> {
-  const levels = new List<List<Device>>(
-    configuredLevels(topology, 'off').items.map(l => new List<Device>(l.items.filter(d => maySupport(d, 'on')))),
-  )
-  const able = new List<List<Device>>(
-    levels.items.filter(l2 => size(l2) !== 0).map(
-      l2 => concat(l2, new List<Device>(unfencersOf(topology).items.filter(d2 => !includes(l2, d2))))
+  return new List<List<Device>>(
+    configuredLevels(topology, 'on').items.map(
+      l => concat(l, new List<Device>(unfencersOf(topology).items.filter(d => !includes(l, d))))
     ),
   )
-  return size(able) === 0 && size(levels) !== 0 && size(unfencersOf(topology)) !== 0
-    ? List.of<List<Device>>(unfencersOf(topology))
-    : able
 }
 
-/** Without a topology, each device is its own level. (spec/cluster/fence-levels.mu:129) */
+/** Without a topology, each device is its own level. (spec/cluster/fence-levels.mu:125) */
 export function configuredLevels(topology: Topology, action: string): List<List<Device>> {
   const able = ableTo(topology, action)
   if (size(topology.levels) === 0) {
@@ -287,14 +281,14 @@ export function configuredLevels(topology: Topology, action: string): List<List<
   const named = mapOf<string, Device>(able.items.map(d2 => [d2.name, d2] as const))
   return new List<List<Device>>(
     applicable(topology.levels).items.filter(l => size(l) !== 0 && subset(toSet(l), keysOf(named))).map(
-      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '134:6')))
+      l => new List<Device>(l.items.map(name2 => valueAt(named, name2, '130:6')))
     ),
   )
 }
 
 /**
  * Levels with different selectors are not combined. Those that name the node are used, or else those of the first matching selector.
- * (spec/cluster/fence-levels.mu:141)
+ * (spec/cluster/fence-levels.mu:137)
  */
 export function applicable(levels: List<Level>): List<List<string>> {
   const selector = first(
@@ -311,7 +305,7 @@ export function applicable(levels: List<Level>): List<List<string>> {
 /**
  * The calls of one level. A reboot with several devices becomes off on all, then on, because a node with two power supplies would
  * survive their reboots in turn. The node counts as fenced even if it is not switched on again.
- * (spec/cluster/fence-levels.mu:148)
+ * (spec/cluster/fence-levels.mu:144)
  */
 export function callsOf(level: List<Device>, action: string): List<Call> {
   if (action !== 'reboot' || size(level) === 1) {

@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'dae9084e487f654293c0228f7a69be46b973a4a5ed33b35fb6df5ff730ff997b',
+  hash: 'e9e72ce16381f3c34f4df14a6548bec62951cec64f2b8b1add3ef2c1133d746d',
   config: settings.fields,
   phases: [],
   state: rules.state,

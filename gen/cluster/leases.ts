@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'dc38f1ef7a61e84152fba9578f38a72c9bbed0debe99d57940ea72e84cf46c21',
+  hash: '0881aadce3ec7f8b686c70f774f5425457f421c86276d06c55a115de7e716b41',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '352b642fec05edfc52c34450ed5f60d69e8899959bad3da3c43cec5f921e44f5',
+  hash: '7b94715dcbb4bdd3255e7d06f913260c74a3fefdf282464c0e5789f95b6af73c',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

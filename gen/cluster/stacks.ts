@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '05278062af0214b0596a908c1b4c57d7169c31c328c195de1d122412e21ba350',
+  hash: '1a9879e03c5d39b0378dccd8adea4344912d3107f348ee69f1eaf167cc6b5b57',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -118,12 +118,8 @@ fn levelsOf(topology: Topology, action: text): list<list<Device>> =
   if action == "on" and unfencersOf(topology) != [] then [unfencersOf(topology)] else configuredLevels(topology, action)
 
 /// The levels for an operator's unfencing, which also restores the power: each is followed by the remaining fabric devices.
-/// Devices without `on` are skipped.
-fn restoringLevelsOf(topology: Topology): list<list<Device>> {
-  let levels = [[d for d in l where maySupport(d, "on")] for l in configuredLevels(topology, "off")]
-  let able = [l + [d for d in unfencersOf(topology) where d not in l] for l in levels where l != []]
-  return if able == [] and levels != [] and unfencersOf(topology) != [] then [unfencersOf(topology)] else able
-}
+fn restoringLevelsOf(topology: Topology): list<list<Device>> =
+  [l + [d for d in unfencersOf(topology) where d not in l] for l in configuredLevels(topology, "on")]
 
 /// Without a topology, each device is its own level.
 fn configuredLevels(topology: Topology, action: text): list<list<Device>> {

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'aa75261da07f3598d0864349be5ff272d4eab5199144c7914d008a014a165e7b',
+  hash: '1cd75a8d365db432a4f7a7f4e5557dd7beddd71152b01eed83b37565634e6e22',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '29e9888782b44eef90d1eb32a8c0adfdef4eaa6de487ef7f67e583edfc21ce62',
+  hash: '6a8519021901be2d21de481d9ded1e32172f7ac825541186ed4551d41dc68469',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '0b80bffe63460f6e8c3e6bb50fd9cc4e50ca977820f15c0c7381b1b28cb185de',
+  hash: '700d31511578b71cc7584ea5648dfc0bc7793826aee6a8f855f25d2ac4f54bfa',
   config: settings.fields,
   phases: [],
   state: rules.state,

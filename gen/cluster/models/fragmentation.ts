@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'bbbccab26b1ec4ee3113062930fed09489d345c39026bb52c8635ddf4f53bbab',
+  hash: 'bcff816e29be680e394906b187e59fc42f65e0e6efbd398f02e762666b1f3ec8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '29f86d3698eef371e36ae7b06f99a5cc79cba260df2e140f5b182484f5f87800',
+  hash: '4e2f0d77317308b24e050e0724d562684e66c837afb48887d3890232b632473b',
   config: settings.fields,
   phases: [],
   state: rules.state,

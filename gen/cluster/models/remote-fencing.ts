@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '3e4a880c69a72ea7e11dc91e15ffa0a4493a275a352a9529bfb18f3a18845f0e',
+  hash: 'd9486018e655fd4fbd6575de6ae1ad2465170ed1bf0b24c874a8f45a349b4aa6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'f457b2cb0b8dab8aeec318f275f42216acc3aa68ef3022e2673836d43db55664',
+  hash: '9f81f699da5cdd4fc47bddb98a5d0870eebe11b2928378f193d741e91a001cdb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '6ff2d8926f4593fd9caf8d6067cd7c974624391e556807407f35d108de01272f',
+  hash: '5130de5c0edbd5d3aba9afbc8e8c6dad4319850189d8d91f002d7f8448d0a9f6',
   config: settings.fields,
   phases: [],
   state: rules.state,

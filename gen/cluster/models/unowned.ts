@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '94299088dacfb179f6620ad4792e493223137af45cf86a9f152c39eb5ecbfe6f',
+  hash: '64292022a84cdd2ab95c5813a7a14f1a3118ba667f005f1a85869f19120cd289',
   config: settings.fields,
   phases: [],
   state: rules.state,

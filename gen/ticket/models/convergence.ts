@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'fbbea3c48c929c4aa092b0fdedbca2b54ba25c9633eb88e041358b3af6844cec',
+  hash: '044870297e9cd0dae07bf2765f9358fde91bcc079d4c5ec84c08dc0f073babf8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'e3946f88f926b39dc3c3a92af49fe00e847ef629fb6e4f9cbf6fb227d78449af',
+  hash: 'e08d195acd1b8b48f4211228b1306054c5475528b0019ed3deb6502cc6a5f9b4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -70,12 +70,12 @@ test('switches inherit provides=unfencing from their group', async () => {
   expect((await play(group, [freeze])).violation).toBeUndefined()
 })
 
-test('an unfencing by command skips a device without on', async () => {
+test('an unfencing by command fails if its level has a device without on', async () => {
   const outage = { at: 1, kind: 'power-off', on: ['a3'], ms: 90_000 }
   const requests = [{ at: 50_000, action: 'on' }]
   const { answers, calls } = await play(device('left', 'off') + device('right', 'automatic'), [outage], { requests })
-  expect(answers).toEqual([{ done: true }])
-  expect(calls.filter(one => one.at >= 50_000).map(one => one.call)).toEqual(['on right'])
+  expect(answers).toEqual([{ error: expect.any(String) }])
+  expect(calls.filter(one => one.at >= 50_000)).toEqual([])
 })
 
 test('the simulation notices storage switches that pass for power switches', async () => {
