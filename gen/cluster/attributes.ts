@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'cf88ddc0fab8b34beddc01e8e7f073dced524a98d955d98db3c625876a0d48f7',
+  hash: '8d7bf2a371290b8eeaf8d49d08ccda619724fad66ee7b4f72ffaaa077014bbf1',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

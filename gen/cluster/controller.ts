@@ -3982,7 +3982,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '89ed6047a1264d7254dc1758c24d2af5edbbd6d379d82d1379cf26783c1d980e',
+  hash: 'd7bc5925a993f8626fa4b777f3c0d032f902a03fa216bd3240889c3b51a1db60',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

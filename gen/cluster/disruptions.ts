@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'f7731c66c6ec4ae59df8e80882503db1ad62f977aa7a7987e5ca70cee11331d4',
+  hash: '4be9b60ff7994e7d594e322e9c4244c5c4d39f20c805bc079304bb6a531ae6c5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'c889148722226416a883ef7cdc8fe2070a4e0440cf7ca931062e1d3bdd66c693',
+  hash: 'd94e6f2466c5b578a2cbd22f6908c5b52847397921e978a7331aaa03d801a272',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '2d017fee405311796e98a37af1e01430ecf95796f44554ded694844e72c5f6bc',
+  hash: 'b327a0e1bc5e2ccf204d22e55a47fad148aa5dcc706b73a06009d27d74c4161d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '89b4cbc30a0a762f089015c5c75c0e2495c5f61af340d3b2856b9ea90774b794',
+  hash: '6a86b889c4c65657f18bb3987bbd62ef8dcf611d43cea8acdb026c19feb82689',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -303,21 +303,31 @@ export function renamedWhileActive(
 }
 
 /**
- * The first block of a node's attributes has those that the scheduler defines, such as `#uname`.
+ * The block of a node's attributes with those that the scheduler defines. The block of a standby by command precedes it.
  * (spec/cluster/identity.mu:112)
  */
-export function builtInsOf(entry: NodeEntry): SortedMap<string, Value> {
-  return itemAt(entry.permanent, 0, '112:53').values
+export function builtInBlock(entry: NodeEntry): number {
+  return first(
+    new List<number>(
+      indices(entry.permanent).items.filter(i => has(itemAt(entry.permanent, i, '113:64').values, '#uname')),
+    ),
+  ) ??
+    0
 }
 
-/** spec/cluster/identity.mu:113 */
+/** spec/cluster/identity.mu:114 */
+export function builtInsOf(entry: NodeEntry): SortedMap<string, Value> {
+  return itemAt(entry.permanent, builtInBlock(entry), '114:53').values
+}
+
+/** spec/cluster/identity.mu:115 */
 export function keyOf(entry: NodeEntry): string {
-  return valueAt(builtInsOf(entry), '#uname', '113:36').text
+  return valueAt(builtInsOf(entry), '#uname', '115:36').text
 }
 
 /**
  * The name that an entry has in the CIB's text, which a correction leaves as it is. It is empty for a new entry.
- * (spec/cluster/identity.mu:116)
+ * (spec/cluster/identity.mu:118)
  */
 export function writtenName(entry: NodeEntry): string {
   return (get(builtInsOf(entry), '#written') ?? textual(entry.name)).text
@@ -325,23 +335,23 @@ export function writtenName(entry: NodeEntry): string {
 
 /**
  * The entry of each id. Attributes belong to a machine, so an entry goes to the id that has its name. Failing that, it stays with its id.
- * (spec/cluster/identity.mu:119)
+ * (spec/cluster/identity.mu:121)
  */
 export function entriesByNode(cib: Seating, names: SortedMap<NodeId, NodeName>): SortedMap<NodeId, number> {
   const byKey = mapOf<string, number>(
-    indices(cib.nodes).items.map(h => [keyOf(itemAt(cib.nodes, h, '120:23')), h] as const),
+    indices(cib.nodes).items.map(h => [keyOf(itemAt(cib.nodes, h, '122:23')), h] as const),
   )
   const listed = setOf<string>(names.values.map(one => one.key))
   let places: SortedMap<NodeId, number> = mapOf<NodeId, number>(
     pairs(names).filter(
       ([n, one2]) => has(byKey, one2.key) &&
-        isSatellite(itemAt(cib.nodes, valueAt(byKey, one2.key, '125:54'), '125:44')) === one2.satellite
-    ).map(([n, one2]) => [n, valueAt(byKey, one2.key, '123:8')] as const),
+        isSatellite(itemAt(cib.nodes, valueAt(byKey, one2.key, '127:54'), '127:44')) === one2.satellite
+    ).map(([n, one2]) => [n, valueAt(byKey, one2.key, '125:8')] as const),
   )
   for (const [n2, h2] of pairs(dropKeys(cib.hosts, keysOf(places)))) {
     const sameKind = !has(names, n2) ||
-      valueAt(names, n2, '128:38').satellite === isSatellite(itemAt(cib.nodes, h2, '128:72'))
-    if (sameKind && !has(listed, keyOf(itemAt(cib.nodes, h2, '129:27'))) && !includes(valuesOf(places), h2)) {
+      valueAt(names, n2, '130:38').satellite === isSatellite(itemAt(cib.nodes, h2, '130:72'))
+    if (sameKind && !has(listed, keyOf(itemAt(cib.nodes, h2, '131:27'))) && !includes(valuesOf(places), h2)) {
       places = put(places, n2, h2)
     }
   }
@@ -351,37 +361,38 @@ export function entriesByNode(cib: Seating, names: SortedMap<NodeId, NodeName>):
 /**
  * The CIB's nodes, with one entry for each id and the right name in each. An entry that belongs to no id is dropped, since it could
  * be neither reached nor fenced. The `required` nodes are added if they are missing.
- * (spec/cluster/identity.mu:136)
+ * (spec/cluster/identity.mu:138)
  */
 export function reconciled(cib: Seating, names: SortedMap<NodeId, NodeName>, required: SortedSet<NodeId>): Seating {
   const places = entriesByNode(cib, names)
-  let entries: SortedMap<NodeId, NodeEntry> = mapValues(places, h => itemAt(cib.nodes, h, '138:22'))
+  let entries: SortedMap<NodeId, NodeEntry> = mapValues(places, h => itemAt(cib.nodes, h, '140:22'))
   for (const [n, one] of pairs(keepKeys(names, union(union(keysOf(places), keysOf(cib.hosts)), required)))) {
     if (!has(places, n)) {
       entries = put(entries, n, renamed(blankEntry(cib.nodes, one.satellite), one))
     } else if (get(cib.hosts, n) !== get(places, n) ||
-      !one.unnamed && valueAt(entries, n, '142:74').name !== one.name) {
-      entries = put(entries, n, renamed(valueAt(entries, n, '143:29'), one))
+      !one.unnamed && valueAt(entries, n, '144:74').name !== one.name) {
+      entries = put(entries, n, renamed(valueAt(entries, n, '145:29'), one))
     }
   }
-  if (size(entries) === size(cib.nodes) && same(entries, mapValues(cib.hosts, h2 => itemAt(cib.nodes, h2, '146:59')))) {
+  if (size(entries) === size(cib.nodes) && same(entries, mapValues(cib.hosts, h2 => itemAt(cib.nodes, h2, '148:59')))) {
     return cib
   }
   const order = new List<NodeId>(sortBy(pairs(entries), ([n2, entry]) => [keyOf(entry)]).map(([n2, entry]) => n2))
   return Seating$({
-    nodes: new List<NodeEntry>(order.items.map(n3 => valueAt(entries, n3, '150:30'))),
-    hosts: mapOf<NodeId, number>(indices(order).items.map(h3 => [itemAt(order, h3, '150:67'), h3] as const)),
+    nodes: new List<NodeEntry>(order.items.map(n3 => valueAt(entries, n3, '152:30'))),
+    hosts: mapOf<NodeId, number>(indices(order).items.map(h3 => [itemAt(order, h3, '152:67'), h3] as const)),
   })
 }
 
-/** spec/cluster/identity.mu:153 */
+/** spec/cluster/identity.mu:155 */
 export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
   let entry: NodeEntry = alter(given2, { name: now.name })
+  const key = builtInBlock(given2)
   entry = alter(entry, {
     permanent: replaceAt(
       entry.permanent,
-      0,
-      alter(itemAt(entry.permanent, 0, '155:3'), {
+      key,
+      alter(itemAt(entry.permanent, key, '157:3'), {
         values: merge(
           builtInsOf(given2),
           mapOf<string, Value>(
@@ -389,13 +400,13 @@ export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
           ),
         ),
       }),
-      '155:3',
+      '157:3',
     ),
   })
   return entry
 }
 
-/** spec/cluster/identity.mu:160 */
+/** spec/cluster/identity.mu:162 */
 export function blankEntry(others: List<NodeEntry>, satellite: boolean): NodeEntry {
   let builtIns: SortedMap<string, Value> = mapOf<string, Value>([['#kind', textual('cluster')]])
   if (satellite) {
@@ -419,7 +430,7 @@ export function blankEntry(others: List<NodeEntry>, satellite: boolean): NodeEnt
   })
 }
 
-/** spec/cluster/identity.mu:180 */
+/** spec/cluster/identity.mu:182 */
 export function textual(given2: string): Value {
   return Value$({ text: given2, truth: null, score: null, ms: null, number: null, thousandths: null })
 }

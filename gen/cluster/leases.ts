@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '0881aadce3ec7f8b686c70f774f5425457f421c86276d06c55a115de7e716b41',
+  hash: 'c3815f4bae18c02c2dc82ef177bda8e1e7e45c9d039c3b69d56b858065dccac4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '7b94715dcbb4bdd3255e7d06f913260c74a3fefdf282464c0e5789f95b6af73c',
+  hash: '38fd2e6f5a58f3b8748200180eb465f5eae49afc33d6a4822edd28cdab481e2f',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

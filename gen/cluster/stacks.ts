@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '1a9879e03c5d39b0378dccd8adea4344912d3107f348ee69f1eaf167cc6b5b57',
+  hash: 'a78d332e5f17df32a27b335b5681532430b54d8543d77ae7fa8d3dbb17625bc3',
   config: settings.fields,
   phases: [],
   state: rules.state,

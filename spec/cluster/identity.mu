@@ -108,8 +108,10 @@ fn misnamed(cib: NodeMapping, names: NodeNames): set<Node> =
 fn renamedWhileActive(cib: NodeMapping, roster: Roster, before: NodeNames, after: NodeNames): set<Node> =
   { n for n in misnamed(cib, after) - (roster.gone - roster.active) where get(before, n) != get(after, n) }
 
-/// The first block of a node's attributes has those that the scheduler defines, such as `#uname`.
-fn builtInsOf(entry: NodeEntry): map<text, Value> = entry.permanent[0].values
+/// The block of a node's attributes with those that the scheduler defines. The block of a standby by command precedes it.
+fn builtInBlock(entry: NodeEntry): int =
+  first([i for i in indices(entry.permanent) where "#uname" in entry.permanent[i].values]) ?? 0
+fn builtInsOf(entry: NodeEntry): map<text, Value> = entry.permanent[builtInBlock(entry)].values
 fn keyOf(entry: NodeEntry): text = builtInsOf(entry)["#uname"].text
 
 /// The name that an entry has in the CIB's text, which a correction leaves as it is. It is empty for a new entry.
@@ -152,7 +154,7 @@ fn reconciled(cib: NodeMapping, names: NodeNames, required: set<Node>): NodeMapp
 
 fn renamed(given: NodeEntry, now: NodeName): NodeEntry {
   var entry = given with { name: now.name }
-  entry.permanent[0].values :=
+  entry.permanent[builtInBlock(given)].values :=
     builtInsOf(given) + { "#uname": textual(now.key), "#id": now.id, "#written": textual(writtenName(given)) }
   return entry
 }

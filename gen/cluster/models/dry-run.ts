@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '1cd75a8d365db432a4f7a7f4e5557dd7beddd71152b01eed83b37565634e6e22',
+  hash: 'a4138987cd1fce12bf257738de74476c41588745116858841d6e33bb43dc569e',
   config: settings.fields,
   phases: [],
   state: rules.state,

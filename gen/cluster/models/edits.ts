@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '6a8519021901be2d21de481d9ded1e32172f7ac825541186ed4551d41dc68469',
+  hash: 'f9c366b762876a7bfba7f3e9d5b98cf4b34d736f67af7bc7190052e92f9392b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

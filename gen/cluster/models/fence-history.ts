@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '700d31511578b71cc7584ea5648dfc0bc7793826aee6a8f855f25d2ac4f54bfa',
+  hash: '6f35b68a575d7d6d1c3f2201e441da1425cc39b9af9969e621a1a95161e2d2f1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'bcff816e29be680e394906b187e59fc42f65e0e6efbd398f02e762666b1f3ec8',
+  hash: '947932b14fdd87e621644461fdc6e35a1a9ba1fb8da2dad604774f9f9245e398',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '4e2f0d77317308b24e050e0724d562684e66c837afb48887d3890232b632473b',
+  hash: '8967ca53c23636f174c55c79413447d75cb1c40cf6a6874c4ce7bc4ed9999bf6',
   config: settings.fields,
   phases: [],
   state: rules.state,

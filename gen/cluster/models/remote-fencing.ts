@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'd9486018e655fd4fbd6575de6ae1ad2465170ed1bf0b24c874a8f45a349b4aa6',
+  hash: '0db08e022a676892b75a8dabd5d5e56ff1caac0ac5fe28625b41d99e3b2964f8',
   config: settings.fields,
   phases: [],
   state: rules.state,

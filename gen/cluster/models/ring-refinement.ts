@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '9f81f699da5cdd4fc47bddb98a5d0870eebe11b2928378f193d741e91a001cdb',
+  hash: 'cdcb3c01fd86396bd7e9a6eb3bd22d35061576589080c7ae8500922af1a351c2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '5130de5c0edbd5d3aba9afbc8e8c6dad4319850189d8d91f002d7f8448d0a9f6',
+  hash: 'cef881005c376fe6d8227c2bcf4df136699dcf84e011531e6d37b314a96a3d63',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '64292022a84cdd2ab95c5813a7a14f1a3118ba667f005f1a85869f19120cd289',
+  hash: '5386a353652d6aa0274a4fa6835edae3d24aaf85d96ff173ca4837f041ab1c31',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '044870297e9cd0dae07bf2765f9358fde91bcc079d4c5ec84c08dc0f073babf8',
+  hash: '32f35a2e0db4a8a8dd4967489f203577e5a7a4a1f24776e57d3ac61f818a7d93',
   config: settings.fields,
   phases: [],
   state: rules.state,

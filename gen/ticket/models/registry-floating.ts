@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'e08d195acd1b8b48f4211228b1306054c5475528b0019ed3deb6502cc6a5f9b4',
+  hash: '97c02d9b5902424ce79e3dee2607a2ea89d7c5a8475df708eadc1dfd87929837',
   config: settings.fields,
   phases: [],
   state: rules.state,

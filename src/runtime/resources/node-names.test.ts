@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { reconciled } from '../../../gen/cluster/identity.ts'
+import { misnamed, reconciled } from '../../../gen/cluster/identity.ts'
 import { mappingOf, withMapping } from '../../../gen/cluster/messages.ts'
+import { effective } from '../../../gen/cluster/replication.ts'
 import { mapOf, rec, setOf } from '../../core/value.ts'
 import { nodesOf } from '../../policy/edits/tree.ts'
 import { clusterOf, nameIn } from './cluster.ts'
@@ -80,4 +81,10 @@ test('whatever nodes a CIB has, each machine becomes one node with its own name'
       },
     ),
   )
+})
+
+test('a node that a command has put in standby keeps its name', () => {
+  const members = listed('1=a 2=b')
+  const cluster = effective(rec({ cluster: compiled(members, members).cluster, standby: mapOf([[1, true]]) }))
+  expect(misnamed(mappingOf(cluster), namesOf(listed('1=a 2=c'))).items).toEqual([2])
 })
