@@ -25,6 +25,8 @@ const minutes = 180_000
 /** Parts of version 3 of the controllers' protocol that have no counterpart in version 4 (src/docs/reference/modules.md). */
 const withdrawn: Readonly<Record<string, readonly string[]>> = {
   'cluster/attributes': ['WithdrawUpdate', 'WithdrawUpdateShape'],
+  // This module is internal, and the fencer now always reads the metadata.
+  'cluster/fence-devices': ['needsMetadata'],
   'cluster/outcomes': [
     'replaces',
     'inheriting',

@@ -16,7 +16,7 @@ import type { Operator } from './operator.ts'
 import { holdersOf, isShared, type Oracle, roleOf } from './oracle.ts'
 import { type ExpectedCount, runnableIn } from './runnable.ts'
 import { reachDevices } from './setup.ts'
-import { faultOn, isRunning, type Machine, type Site, violate, type World } from './world.ts'
+import { faultOn, isRunning, type Machine, type Site, setPower, violate, type World } from './world.ts'
 
 /** A machine is idle only if no agent, except recurring monitors, has ended on it for this time. */
 const quietTime = 3000
@@ -32,6 +32,7 @@ interface Witnesses {
 export function hasRecovered(world: World, { oracle, operator, canFence }: Witnesses, overdue: boolean): boolean {
   const sites = world.sites.filter(site => world.faults.size === 0 || (canFence(site) && mustRecover(world, site)))
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
+  if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
   const wanting = world.machines.find(one => replicatorAt(one)?.wantsCib && isQuorate(one))
   if (wanting && !operator.waiting()) operator.supplyCib(wanting)
   const busy = [...world.machines, ...world.sites.flatMap(site => site.remotes)].filter(
@@ -64,6 +65,13 @@ export function hasRecovered(world: World, { oracle, operator, canFence }: Witne
     for (const machine of [...site.machines, ...site.remotes])
       checkChanges(world, operator, machine, oracle.quorumsIntersect(site))
   return true
+}
+
+/** Such a node has each node that joins it fenced first, so the operator resets it, as the manual says. */
+function cannotFenceItself(machine: Machine): boolean {
+  const { site } = machine
+  if (site?.noQuorumPolicy !== 'suicide' || site.machines.some(isQuorate)) return false
+  return clusterAt(machine)?.cib.panics === true && !reachDevices(site, [machine])
 }
 
 /** A site must recover despite the remaining faults if it has quorum and can fence each node. */
