@@ -74,6 +74,7 @@ describe('a model as a TLA+ module', () => {
       ['cluster', 'combined-faults edits fragmentation attributes migration fence-history watchdog unowned'],
       ['cluster', 'configuration-changes leases life-cycle ordinary-day remote-fencing time'],
       ['ticket', 'registry registry-floating convergence site-outages'],
+      ['totem', 'evs-timed'],
     ]
       .flatMap(([folder, names]) => names.split(' ').map(name => `${folder}/models/${name}`))
       .flatMap(name => shipped.modules.get(name)?.models ?? [])
