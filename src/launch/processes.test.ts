@@ -227,6 +227,8 @@ describe('the command line', () => {
   test('does not go plain to other machines unless it is told so', async () => {
     const conf = await confOf(2)
     const nodes = conf.nodes.map((node, i) => ({ ...node, address: `192.0.2.${i + 1}` }))
+    // A node would wait for its address, so a file in the place of its state folder ends it.
+    writeFileSync(at('away'), '')
     const told = async (name: string, totem: typeof conf.totem) => {
       writeFileSync(at(name), printCorosyncConf({ ...conf, nodes, totem }))
       return refused('node', '--config', at(name), '--id', '1', '--state', at('away'))
