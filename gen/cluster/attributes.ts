@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '8d7bf2a371290b8eeaf8d49d08ccda619724fad66ee7b4f72ffaaa077014bbf1',
+  hash: '31c9e7b07eb9086124c8b058eecf9437129e27ade343755f59453de5345aa463',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -3982,7 +3982,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'd7bc5925a993f8626fa4b777f3c0d032f902a03fa216bd3240889c3b51a1db60',
+  hash: 'd6e9051dd7d7fb3ea06de9d11437d052ce6dcddd5123a83b72d17515bcc469a4',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

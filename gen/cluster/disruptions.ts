@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '4be9b60ff7994e7d594e322e9c4244c5c4d39f20c805bc079304bb6a531ae6c5',
+  hash: '4d2e13331968154484527b34e91ad55a886e25c046bf0dad89b8bb80e9e7dab4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'd94e6f2466c5b578a2cbd22f6908c5b52847397921e978a7331aaa03d801a272',
+  hash: 'ead40d60b8d46fdb8ddd41142a36ea769a68561c5dddde1c6b88109875455b06',
   config: settings.fields,
   phases: [],
   state: rules.state,

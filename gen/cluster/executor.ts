@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'b327a0e1bc5e2ccf204d22e55a47fad148aa5dcc706b73a06009d27d74c4161d',
+  hash: '561733848ffe4d5ceda20b9df31834548df5abec459379ac9bab088d63f16c75',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '6a86b889c4c65657f18bb3987bbd62ef8dcf611d43cea8acdb026c19feb82689',
+  hash: 'f29dc3fa14b64c08f9fe8a47da80b094ed0a214f38f00bed7f436cb181e058ee',
   config: settings.fields,
   phases: [],
   state: rules.state,

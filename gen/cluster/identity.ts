@@ -387,12 +387,12 @@ export function reconciled(cib: Seating, names: SortedMap<NodeId, NodeName>, req
 /** spec/cluster/identity.mu:155 */
 export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
   let entry: NodeEntry = alter(given2, { name: now.name })
-  const key = builtInBlock(given2)
+  const block = builtInBlock(given2)
   entry = alter(entry, {
     permanent: replaceAt(
       entry.permanent,
-      key,
-      alter(itemAt(entry.permanent, key, '157:3'), {
+      block,
+      alter(itemAt(entry.permanent, block, '158:3'), {
         values: merge(
           builtInsOf(given2),
           mapOf<string, Value>(
@@ -400,13 +400,13 @@ export function renamed(given2: NodeEntry, now: NodeName): NodeEntry {
           ),
         ),
       }),
-      '157:3',
+      '158:3',
     ),
   })
   return entry
 }
 
-/** spec/cluster/identity.mu:162 */
+/** spec/cluster/identity.mu:163 */
 export function blankEntry(others: List<NodeEntry>, satellite: boolean): NodeEntry {
   let builtIns: SortedMap<string, Value> = mapOf<string, Value>([['#kind', textual('cluster')]])
   if (satellite) {
@@ -430,7 +430,7 @@ export function blankEntry(others: List<NodeEntry>, satellite: boolean): NodeEnt
   })
 }
 
-/** spec/cluster/identity.mu:182 */
+/** spec/cluster/identity.mu:183 */
 export function textual(given2: string): Value {
   return Value$({ text: given2, truth: null, score: null, ms: null, number: null, thousandths: null })
 }

@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'c3815f4bae18c02c2dc82ef177bda8e1e7e45c9d039c3b69d56b858065dccac4',
+  hash: 'b7898d70141bb7080a43e9e0dea37808b6261c4647d6f1132aecbe553f464a00',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '38fd2e6f5a58f3b8748200180eb465f5eae49afc33d6a4822edd28cdab481e2f',
+  hash: 'fc776601f8986dfb56cc75833f7d5392e874e27d4d77a180f4db7f6473e98538',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

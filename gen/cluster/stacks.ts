@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'a78d332e5f17df32a27b335b5681532430b54d8543d77ae7fa8d3dbb17625bc3',
+  hash: '0e34e1bb87c0b38752c82e9fe609ba0bd2b1dbf208677c280169ef61c47891d3',
   config: settings.fields,
   phases: [],
   state: rules.state,

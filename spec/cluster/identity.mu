@@ -154,7 +154,8 @@ fn reconciled(cib: NodeMapping, names: NodeNames, required: set<Node>): NodeMapp
 
 fn renamed(given: NodeEntry, now: NodeName): NodeEntry {
   var entry = given with { name: now.name }
-  entry.permanent[builtInBlock(given)].values :=
+  let block = builtInBlock(given)
+  entry.permanent[block].values :=
     builtInsOf(given) + { "#uname": textual(now.key), "#id": now.id, "#written": textual(writtenName(given)) }
   return entry
 }

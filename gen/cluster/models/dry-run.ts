@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'a4138987cd1fce12bf257738de74476c41588745116858841d6e33bb43dc569e',
+  hash: '67dbf61e6b26d435c744cd548c1c5e5a192a176ada9cea57ec3dea1d5c185fcd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'f9c366b762876a7bfba7f3e9d5b98cf4b34d736f67af7bc7190052e92f9392b6',
+  hash: 'e63dc98adc67c83f568530fca962731ee40020d4bb8f138faa72cc83dce12ec7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '6f35b68a575d7d6d1c3f2201e441da1425cc39b9af9969e621a1a95161e2d2f1',
+  hash: 'd47999a782509e369f42b071203feca722a6d9ee413249f360c03b686597cede',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '947932b14fdd87e621644461fdc6e35a1a9ba1fb8da2dad604774f9f9245e398',
+  hash: 'a7e6742ab837893d43e6a18044c786953b9b048ceff6574a2d1eed77475a5e1b',
   config: settings.fields,
   phases: [],
   state: rules.state,

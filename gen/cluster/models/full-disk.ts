@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '8967ca53c23636f174c55c79413447d75cb1c40cf6a6874c4ce7bc4ed9999bf6',
+  hash: '7bbdf4b224a89f9f71351308121faa8f977a73dc71af686969f9ffd2339720ca',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '0db08e022a676892b75a8dabd5d5e56ff1caac0ac5fe28625b41d99e3b2964f8',
+  hash: '4204485628a042503985d222aa61bf7e59344660fa148b50894c90a3b5d4ff96',
   config: settings.fields,
   phases: [],
   state: rules.state,

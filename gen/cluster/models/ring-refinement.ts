@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'cdcb3c01fd86396bd7e9a6eb3bd22d35061576589080c7ae8500922af1a351c2',
+  hash: 'fd03ae75f5fbfe277c0d2c5d870958a9ecf93a01f37e7a06354b4362b1e383ee',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'cef881005c376fe6d8227c2bcf4df136699dcf84e011531e6d37b314a96a3d63',
+  hash: '71b06fa132137e13ee2fd9af0aad111fead5a26756d82f5d59da6356773bd0f3',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '5386a353652d6aa0274a4fa6835edae3d24aaf85d96ff173ca4837f041ab1c31',
+  hash: 'e2e771e45ae7dc508e4fe8b2149a1fe9aa1c124259894d7b839373d0c04361ba',
   config: settings.fields,
   phases: [],
   state: rules.state,

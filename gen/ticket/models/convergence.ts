@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '32f35a2e0db4a8a8dd4967489f203577e5a7a4a1f24776e57d3ac61f818a7d93',
+  hash: 'b9805cdb1bfdf8353971d3ae9b7cd68f89fa3e2fd917c48c52d111ebdfcf3ec0',
   config: settings.fields,
   phases: [],
   state: rules.state,

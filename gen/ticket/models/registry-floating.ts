@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '97c02d9b5902424ce79e3dee2607a2ea89d7c5a8475df708eadc1dfd87929837',
+  hash: '83c4d57312363935d0499564aa87e382e73e22939a6821394ce6c4ff543f70a2',
   config: settings.fields,
   phases: [],
   state: rules.state,
