@@ -19,6 +19,12 @@ export function position(node: { readonly span: Span }): string {
 
 /** An expression of a machine or a function. */
 export function emitExpr(expr: TExpr, body: Body): Code {
+  const code = emitUncounted(expr, body)
+  const [counted] = body.file.probe(expr, code.doc)
+  return counted ? { doc: counted, precedence: prec.call } : code
+}
+
+function emitUncounted(expr: TExpr, body: Body): Code {
   const { file } = body
   switch (expr.kind) {
     case 'literal':

@@ -3,6 +3,7 @@ import { callsIn, expressionsOf } from '../lang/interpret/walk.ts'
 import type { Slot, TExpr, TFn, TMachine, TModule, TProgram, TRoutine } from '../lang/typed.ts'
 import type { Doc } from './layout.ts'
 import { coreModules, Names, partials, reserved } from './names.ts'
+import { type Probes, probeLibrary } from './probes.ts'
 import { type Project, specifier } from './specifier.ts'
 
 /** The context that a function reads: none, the configuration and `self` (`given`), or also the state (`reading`). */
@@ -95,7 +96,10 @@ export class File {
   /** Constant sets of enum cases that are hoisted to the top of the file, by name. */
   readonly sets = new Map<string, Doc>()
 
-  constructor(context: Context, module: TModule) {
+  readonly probes: Probes | undefined
+
+  constructor(context: Context, module: TModule, probes?: Probes) {
+    this.probes = probes
     this.context = context
     this.module = module
     // This is not the cached copy of the context, because the file adds private names later.
@@ -135,6 +139,14 @@ export class File {
   }
   useFrom(library: string, name: string): string {
     return this.#import(this.#values, library, name)
+  }
+
+  /** The call that counts a node of the tree, if the node has a probe. It returns `value`. */
+  probe(node: object, value?: Doc): Doc[] {
+    const counter = this.probes?.counterOf.get(node)
+    if (counter === undefined) return []
+    const name = this.useFrom(probeLibrary(this.module.name), '$probe')
+    return [[`${name}(${counter}`, value === undefined ? '' : [', ', value], ')']]
   }
 
   /** The TypeScript name of a declared type, imported if need be; `undefined` for a type without a name. */

@@ -14,6 +14,7 @@ import { documented, emitFn } from './functions.ts'
 import { block, bracketed, type Doc, hard, lines, print, record } from './layout.ts'
 import { emitMachine, nameMachine } from './machine.ts'
 import { quoted } from './names.ts'
+import type { Probes } from './probes.ts'
 import type { Project } from './specifier.ts'
 import { comment, shapeConstants, shapeDoc, typeDeclarations, typeText } from './types.ts'
 import { isValueFunction, reaches } from './value-functions.ts'
@@ -40,9 +41,9 @@ export function generatedModules(program: TProgram, project?: Project): TModule[
 export function emitModule(
   module: TModule,
   program: TProgram,
-  options: { readonly types: boolean; readonly project?: Project | undefined },
+  options: { readonly types: boolean; readonly project?: Project | undefined; readonly probes?: Probes },
 ): string {
-  const file = new File(new Context(program, options.types, options.project), module)
+  const file = new File(new Context(program, options.types, options.project), module, options.probes)
   const stacks = options.project ? module.stacks : []
   for (const stack of stacks) file.claim(stack, stack.name, `${stack.name}Stack`)
   const alone = module.machines.length === 1

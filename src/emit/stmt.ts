@@ -17,7 +17,12 @@ type BodyKind = 'handler' | 'routine' | 'fn'
 
 /** The statements of a body, each a document. */
 export function emitBlock(statements: TBlock, body: Body, of: BodyKind): Doc[] {
-  return statements.flatMap((stmt, i) => emitStmt(stmt, body, of, statements.slice(i + 1)))
+  const { file } = body
+  const all = statements.flatMap((stmt, i) => [
+    ...file.probe(stmt),
+    ...emitStmt(stmt, body, of, statements.slice(i + 1)),
+  ])
+  return [...file.probe(statements), ...all]
 }
 
 /** Emits a condition. If it has a coverage site, `x.asked` records its value. */
@@ -41,7 +46,7 @@ function emitStmt(stmt: TStmt, body: Body, of: BodyKind, rest: TBlock): Doc[] {
       ]
       if (!stmt.otherwise) return [head]
       const [only] = stmt.otherwise
-      const chained = stmt.otherwise.length === 1 && only?.kind === 'if'
+      const chained = stmt.otherwise.length === 1 && only?.kind === 'if' && !body.file.probes
       return [
         [
           head,
@@ -123,11 +128,15 @@ function oneLine(text: string): string {
 export function emitReturn(value: TValue, body: Body): Doc[] {
   if (value.kind === 'match') {
     const arms = value.arms.map(arm => ({ ...arm, emit: () => emitReturn(arm.value, body) }))
-    return emitArms(value.subject, arms, position(value), body, 'leaves')
+    return [...body.file.probe(value), ...emitArms(value.subject, arms, position(value), body, 'leaves')]
   }
   if (value.kind === 'if' && (value.then.kind === 'match' || value.otherwise.kind === 'match')) {
     const condition = emitExpr(value.condition, body)
-    return [['if (', condition.doc, ') ', block(emitReturn(value.then, body))], ...emitReturn(value.otherwise, body)]
+    return [
+      ...body.file.probe(value),
+      ['if (', condition.doc, ') ', block(emitReturn(value.then, body))],
+      ...emitReturn(value.otherwise, body),
+    ]
   }
   return [['return ', emitValue(value, body).doc]]
 }

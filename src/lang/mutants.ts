@@ -2,7 +2,7 @@ import type { Span } from '../core/diagnostic.ts'
 import type { Block, Expr, MachinePart, Stmt } from './tree.ts'
 import type { TMachine } from './typed.ts'
 
-/** A generated mutant: one small edit of a machine's source. */
+/** A generated mutant: one small edit of a machine or a function. */
 export interface Mutant {
   /** `drop-guard@spec/votequorum/votequorum.mu:41:5`: the mutation operator and the position. */
   readonly name: string
@@ -25,7 +25,7 @@ export const operators = [
     'drop-arm',
     'drop-cancel',
   ] as const),
-  ...(['drop-become', 'off-by-one', 'boundary', 'and-or', 'swap-branches', 'forget'] as const),
+  ...(['drop-become', 'off-by-one', 'boundary', 'and-or', 'swap-branches', 'forget', 'drop-call'] as const),
 ] as const
 export type Operator = (typeof operators)[number]
 
@@ -45,7 +45,8 @@ export function mutantsOf(
   )
 }
 
-function mutantsIn(members: readonly MachinePart[], file: string, text: string): Mutant[] {
+/** The mutants of functions, or of members of a machine, that lie in one file. */
+export function mutantsIn(members: readonly MachinePart[], file: string, text: string): Mutant[] {
   const found: Mutant[] = []
   const edit = (operator: Operator, span: Span, to: string) => {
     const from = text.slice(span.start, span.end)
@@ -56,7 +57,10 @@ function mutantsIn(members: readonly MachinePart[], file: string, text: string):
   visit(members, node => {
     if (isStmt(node)) statement(node, textOf, edit)
     else if (node.kind === 'binary') operatorOf(node as unknown as Expr & { kind: 'binary' }, text, edit)
-    else if (node.kind === 'number') {
+    else if (node.kind === 'ifx') {
+      const { span } = (node as unknown as Expr & { kind: 'ifx' }).condition
+      edit('negate', span, `not (${textOf(span)})`)
+    } else if (node.kind === 'number') {
       const { span, value } = node as unknown as Expr & { kind: 'number' }
       edit('off-by-one', span, String(value + 1))
     } else if (node.kind === 'durable') {
@@ -105,6 +109,9 @@ function statement(node: Stmt, textOf: (span: Span) => string, edit: Edit): void
     case 'cancel':
       edit('drop-cancel', node.span, '')
       return
+    case 'callStmt':
+      edit('drop-call', node.span, '')
+      return
     case 'become':
       edit('drop-become', node.span, '')
   }
@@ -131,7 +138,7 @@ function operatorOf({ op, left, right, span }: Expr & { kind: 'binary' }, text: 
   edit(boundaries[op] ? 'boundary' : 'and-or', { ...span, line, column, start, end: start + op.length }, other)
 }
 
-const stmts = new Set(['when', 'if', 'assign', 'send', 'emit', 'arm', 'cancel', 'become'])
+const stmts = new Set(['when', 'if', 'assign', 'send', 'emit', 'arm', 'cancel', 'become', 'callStmt'])
 function isStmt(node: Node): node is Stmt {
   return stmts.has(node.kind)
 }

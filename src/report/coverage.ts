@@ -3,9 +3,9 @@ import type { SiteCounts } from '../explore/results/coverage.ts'
 import type { Report } from '../explore/results/report.ts'
 import { count } from './check-text.ts'
 
-/** The coverage of one machine, summed over all models. */
-interface MachineCoverage {
-  readonly machine: AnyMachine
+/** The coverage of one machine, or of the functions of one file, summed over all models. */
+export interface MachineCoverage {
+  readonly machine: Pick<AnyMachine, 'name' | 'sites' | 'receives' | 'hears' | 'timers'>
   readonly counts: SiteCounts
   /** The inputs that the machine declares but received in no model. */
   readonly untaken: readonly string[]

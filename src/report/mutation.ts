@@ -44,11 +44,14 @@ export function mutationText(results: readonly Outcome[], named: readonly NamedM
 function listed(fate: MutantStatus, results: readonly Outcome[], ink: Colours): string[] {
   const found = results.filter(one => one.fate === fate)
   if (found.length === 0) return []
-  const line = ({ mutant: { file, span, operator, from, to } }: Outcome) => {
-    const short = (text: string) => text.replace(/\s+/g, ' ').replace(/^(.{59}).{2,}/, '$1…')
-    return `  ${file}:${span.line}: ${operator}: ${short(from)}${to === '' ? '' : ` → ${short(to)}`}`
-  }
+  const line = ({ mutant }: Outcome): string =>
+    `  ${mutant.file}:${mutant.span.line}: ${mutant.operator}: ${changeText(mutant)}`
   return [ink.bold(fate), ...found.flatMap(one => wrapped(line(one), 6))]
+}
+
+export function changeText({ from, to }: Mutant): string {
+  const short = (text: string): string => text.replace(/\s+/g, ' ').replace(/^(.{59}).{2,}/, '$1…')
+  return `${short(from)}${to === '' ? '' : ` → ${short(to)}`}`
 }
 
 /** The machine-readable result of `muster mutate`, version 1. */

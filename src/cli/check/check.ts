@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { shellWord } from '../../core/shell.ts'
 import { close } from '../../explore/model/close.ts'
@@ -18,13 +18,13 @@ import { isSbd } from '../../formats/sbd.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { checkJson } from '../../report/check-json.ts'
 import { checkText } from '../../report/check-text.ts'
-import { annotated, coverageOf, coverageText, missing } from '../../report/coverage.ts'
 import { scenariosJson, scenariosText } from '../../report/scenarios.ts'
 import { type Resumed, readCheckpoint } from '../../search/checkpoint-file.ts'
 import type { Explorable } from '../../search/earlier-checkpoint.ts'
 import { type CheckLimits, clearProgress, exploreModel, ink, type ModelResult } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import { onRanks } from '../../search/mpi/on-ranks.ts'
+import { announce } from '../../search/plan.ts'
 import { drawings, parseReportRequest, summaries, writeReports } from '../../search/reports.ts'
 import {
   declaresModel,
@@ -162,7 +162,12 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   const selection = selectModels(specs, { files, names, nightly: options.nightly === true, single })
   if (typeof selection === 'string') return refuse(selection)
   const { models } = selection
-  const machineOf = await linkMachines(specs.program)
+  // Probes count only what this process runs.
+  const probed =
+    options.coverage !== undefined && !leader && options.resume === undefined
+      ? new (await import('../../evidence/instrumented.ts')).Instrumented(specs.program)
+      : undefined
+  const machineOf = probed?.machineOf ?? (await linkMachines(specs.program))
   if (options.path !== undefined) return replayPath(specs, models, options.path, machineOf)
   const wanted = (options.report ?? []).map(parseReportRequest)
   const unknownFormat = wanted.indexOf(undefined)
@@ -191,7 +196,9 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   const explore = await explorerOf(leader, explorable, resume)
   const results: { model: TModel; result: ModelResult }[] = []
   const checksExpectations = options.expect === true || (targets.length === 0 && !quiet)
+  const progress = targets.length === 0 ? announce(explorable.models, selection.scenarios.length) : undefined
   for (const model of explorable.models) {
+    progress?.(model)
     const found = await explore(model, {
       ...(targets.length === 0 && model.expect.verdict === undefined && { maxStates: defaultMaxStates }),
       ...options,
@@ -215,7 +222,10 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
     wanted.flatMap(one => one ?? []),
     results.map(one => ({ ...one, closed: one.result.closed })),
   )
-  const missed = showCoverage(results, explorable.sources, options, quiet)
+  const missed =
+    options.coverage !== undefined || options.strict
+      ? (await import('./coverage.ts')).showCoverage(results, explorable.sources, options, probed, quiet)
+      : 0
   if (!quiet) for (const file of reports) process.stdout.write(`wrote ${file}\n`)
   if (!quiet) {
     for (const note of selection.notes) process.stdout.write(`${note}\n`)
@@ -262,41 +272,6 @@ async function specsWith(folder: string, more: readonly Source[]): Promise<Specs
   const shipped = await loadSpecs(folder)
   const added = more.filter(one => !shipped.sources.some(known => known.text === one.text))
   return added.length === 0 ? shipped : loadSpecs(folder, added)
-}
-
-/** Prints the combined coverage of all models, and returns the number of uncovered items. */
-function showCoverage(
-  results: readonly { readonly result: ModelResult }[],
-  sources: readonly Source[],
-  { coverage, strict }: CheckOptions,
-  quiet: boolean,
-): number {
-  if (coverage === undefined && !strict) return 0
-  const machines = new Map(
-    results.flatMap(({ result: { closed } }) =>
-      [...closed.nodes.flatMap(node => node.stack.machines), ...closed.monitors.map(one => one.machine)].map(
-        one => [one.name, one] as const,
-      ),
-    ),
-  )
-  const all = coverageOf(
-    [...machines.values()],
-    results.map(one => one.result.report),
-  )
-  if (!quiet) process.stdout.write(coverageText(all))
-  if (typeof coverage === 'string')
-    for (const { file, text } of sources.filter(one =>
-      all.some(({ machine }) => machine.sites.some(site => site.file === one.file)),
-    )) {
-      const to = path.join(coverage, `${file}.txt`)
-      mkdirSync(path.dirname(to), { recursive: true })
-      writeFileSync(to, annotated(text, file, all))
-      if (!quiet) process.stdout.write(`wrote ${to}\n`)
-    }
-  const missed = all.reduce((sum, one) => sum + missing(one).length, 0)
-  if (strict && missed > 0 && !quiet)
-    process.stdout.write(`vacuous: ${missed} conditions, assignments and inputs are covered by no model\n`)
-  return missed
 }
 
 function print(result: ModelResult, expecting: boolean): void {

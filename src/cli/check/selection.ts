@@ -25,6 +25,8 @@ interface Targets {
 
 /** Models with more states than this run only by name, or with `--nightly`. */
 export const maxDefaultStates = 1_000_000
+/** How often a model with running clocks is simulated, unless the user says otherwise. */
+export const timedRuns = 20
 
 /**
  * Selects the models of the given files and names; if a named model is in one of the files, only the named models. Without targets, it
@@ -70,7 +72,7 @@ export function selectModels(specs: Specs, { files, names, nightly, single }: Ta
 }
 
 /** The models of the user's own files that have no expected verdict and are not the base of another model. */
-function modelsWithoutExpect(sources: readonly Source[], models: readonly TModel[]): TModel[] {
+export function modelsWithoutExpect(sources: readonly Source[], models: readonly TModel[]): TModel[] {
   const shipped = new Set(readSources(path.join(packageRoot(), 'spec')).map(one => one.text))
   const own = new Set(sources.filter(one => !shipped.has(one.text)).map(one => one.module))
   const bases = basesIn(sources)

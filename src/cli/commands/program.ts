@@ -9,7 +9,7 @@ import type { Definition } from './noun.ts'
 import { quorum, reload, satellites, status } from './operating.ts'
 import { about, parserOf } from './parser.ts'
 import { policy } from './policy.ts'
-import { fmt, gen, lsp, mutate, newProject, test } from './protocols.ts'
+import { evidence, fmt, gen, lsp, mutate, newProject, test } from './protocols.ts'
 import { fence, maintenance, property, resource, resources } from './resources.ts'
 import { run } from './run.ts'
 import { setup } from './setup.ts'
@@ -44,7 +44,7 @@ export const commands: Readonly<Record<string, readonly Definition[]>> = {
   'Explain an incident': [explain, conform, show],
   'Run a cluster': [setup, node, satellite, reload, tools, certificates],
   'Operate a cluster': [status, resource, maintenance, fence, property, cib, quorum, ticket],
-  'Write a protocol': [newProject, test, mutate, run, gen, fmt, lsp],
+  'Write a protocol': [newProject, test, evidence, mutate, run, gen, fmt, lsp],
   'Get help': [tour, completion],
 }
 

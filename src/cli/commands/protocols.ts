@@ -12,9 +12,26 @@ export const test: Verb = new Verb('test', "check a project's models, scenarios,
   .option(...spec)
   .action(async options => setExitCode((await import('../test/project.ts')).run(options)))
 
+export const evidence: Verb = new Verb(
+  'evidence [machines...]',
+  "run a project's models and scenarios, and tabulate what they establish",
+  'muster evidence Manager',
+  'muster evidence --mutants 20 --page README.md --write',
+)
+  .option('--uncovered', 'instead list the conditions that were not taken both ways')
+  .option('--mutants <n>', 'try this many random mutants of each machine', wholeNumber)
+  .option('--seed <n>', 'random seed of the mutants (default: a new one)', wholeNumber)
+  .option('--budget <seconds>', 'choose the models that cover most in this CPU time', wholeNumber)
+  .option('--page <file>', 'exit 1 if the table in this Markdown file is stale; may be repeated', repeated)
+  .option('--write', 'update the pages, and record the mutants and the choice in evidence.json')
+  .option('--cache <folder>', 'keep results there, and repeat only the checks whose files have changed')
+  .option(...spec)
+  .option(...json)
+  .action(async (machines, options) => setExitCode((await import('../evidence.ts')).run(machines, options)))
+
 export const mutate: Verb = new Verb(
   'mutate <machines...>',
-  'mutation testing: report which faults in a machine its models catch',
+  'mutation testing: report which faults in a machine, or in a folder of specs, its models catch',
   'muster mutate Manager',
 )
   .option('--model <name>', 'use only this model; may be repeated', repeated, [])

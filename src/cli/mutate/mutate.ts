@@ -1,19 +1,20 @@
 import { random } from '../../core/random.ts'
-import { close } from '../../explore/model/close.ts'
-import { noLimits, type Report } from '../../explore/results/report.ts'
-import { defaultSearchOptions, explore } from '../../explore/search/search.ts'
-import { check } from '../../lang/check.ts'
+import { Baseline } from '../../evidence/baseline.ts'
+import { scenariosOf, searchOf, walksOf } from '../../evidence/checks.ts'
+import { mutantsOfSubject, tried } from '../../evidence/mutation.ts'
+import { type Subject, subjectsNamed } from '../../evidence/subjects.ts'
 import { isLibrary } from '../../lang/library.ts'
-import { applied, type Mutant, mutantsOf, operators } from '../../lang/mutants.ts'
+import { type Mutant, operators } from '../../lang/mutants.ts'
 import type { TModel, TMutant, TProgram } from '../../lang/typed.ts'
-import { type MutantStatus, mutationJson, mutationText, type Outcome } from '../../report/mutation.ts'
+import { mutationJson, mutationText, type Outcome } from '../../report/mutation.ts'
 import { isEnding } from '../../search/drive.ts'
 import { clearProgress, ink } from '../../search/explore-models.ts'
 import type { Leader } from '../../search/mpi/leader.ts'
 import { onRanks } from '../../search/mpi/on-ranks.ts'
 import type { Task } from '../../search/mpi/task.ts'
-import { linkMachines, loadSources, loadSpecs, machinesOf, modelsOf, type Source } from '../../specs/load.ts'
+import { loadSources, loadSpecs, modelsOf, type Source } from '../../specs/load.ts'
 import { printProblems } from '../../specs/problems.ts'
+import { timedRuns } from '../check/selection.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import { violatedBy } from './named-mutants.ts'
@@ -35,6 +36,8 @@ const defaultMaxStates = 50_000
 interface Trial {
   readonly sources: readonly Source[]
   readonly models: readonly string[]
+  /** Indices into the program's scenarios. */
+  readonly scenarios: readonly number[]
   readonly states: number
 }
 
@@ -46,11 +49,16 @@ interface NamedOutcome {
 
 const mutantsTask = {
   name: 'mutants',
-  prepare: async ({ sources, models: names, states }: Trial) => {
+  prepare: async ({ sources, models: names, scenarios, states }: Trial) => {
     const program = (await loadSources(sources)).program as TProgram
     const models = names.map(name => modelsOf(program).get(name) as TModel)
-    const base = await reportsOf(program, models, states)
-    return async (mutant: Mutant) => ({ mutant, ...(await checkMutant(mutant, sources, models, base, states)) })
+    const checks = [
+      ...scenariosOf(program).filter((_, i) => scenarios.includes(i)),
+      ...models.map(model => (model.world.running ? walksOf(model, timedRuns) : searchOf(model))),
+    ]
+    const baseline = new Baseline(program, sources)
+    const observed = checks.map(check => baseline.observed(check, { states }))
+    return async (mutant: Mutant) => tried(mutant, baseline, observed)
   },
 } satisfies Task<Trial, Mutant, Outcome>
 
@@ -71,41 +79,35 @@ export function run(names: readonly string[], options: MutateOptions): Promise<n
   )
 }
 
-/** The name by which a machine that is declared as `Name as "Other"` is known outside the spec. */
-function serialisedName(name: string, sources: readonly { readonly text: string }[]): string {
-  const declared = sources.flatMap(({ text }) => [...text.matchAll(/\bmachine\s+(\w+)\s+as\s+"(\w+)"/g)])
-  return declared.find(([, source]) => source === name)?.[2] ?? name
-}
-
 async function mutate(given: readonly string[], options: MutateOptions, leader?: Leader): Promise<number> {
   const specs = await loadSpecs(options.spec)
   printProblems(specs)
   const { program } = specs
   if (!program) return misuse
-  const machines = machinesOf(program)
-  const names = given.map(name => (machines.has(name) ? name : serialisedName(name, specs.sources)))
-  const unknown = [...names].find(name => !machines.has(name))
-  if (unknown !== undefined) return refuse(`unknown machine ${unknown}; available: ${[...machines.keys()].join(', ')}`)
+  const subjects = subjectsNamed(given, program)
+  if (typeof subjects === 'string') return refuse(subjects)
   const unknownOperator = options.operators?.find(one => !operators.includes(one as (typeof operators)[number]))
   if (unknownOperator !== undefined)
     return refuse(`unknown mutation operator ${unknownOperator}; available: ${operators.join(', ')}`)
   const stateLimit = options.maxStates ?? defaultMaxStates
   const results: Outcome[] = []
-  for (const name of names) {
-    const machine = machines.get(name)
-    const text = specs.sources.find(one => one.file === machine?.file)?.text
-    const models = modelsFor(program, name, options.model, stateLimit)
-    if (!machine || text === undefined) continue
+  for (const subject of subjects) {
+    const { name } = subject
+    const models = modelsFor(program, subject, options.model, stateLimit)
     if (models.length === 0) return refuse(`no model of ${name} has an \`expect\` of at most ${stateLimit} states`)
     if (isEnding()) break
-    const all = mutantsOf(machine, text, specs.sources).filter(
+    const all = mutantsOfSubject(subject, specs.sources).filter(
       one => !options.operators?.length || options.operators.includes(one.operator),
     )
-    const trial = { sources: specs.sources, models: models.map(one => one.name), states: stateLimit * 4 }
+    const scenarios = options.model?.length
+      ? []
+      : scenariosOf(program).flatMap((one, i) => (subject.isCheckedBy(one) ? [i] : []))
+    const trial = { sources: specs.sources, scenarios, models: models.map(one => one.name), states: stateLimit * 4 }
     const mutants = sampled(all, options)
     results.push(...(await (leader ? leader.farm(mutantsTask, trial, mutants) : runSerially(name, trial, mutants))))
   }
   clearProgress()
+  const names = subjects.flatMap(one => one.machines.map(machine => machine.name))
   const named = isEnding() ? [] : await namedMutants(program, specs.sources, names, leader)
   const text = options.json
     ? `${JSON.stringify(mutationJson(results, named), null, 2)}\n`
@@ -128,13 +130,11 @@ async function runSerially(machine: string, trial: Trial, mutants: readonly Muta
 /** Selects the machine's models that have a pinned result, the smallest first. If there are none, it takes those of unknown size. */
 function modelsFor(
   program: TProgram,
-  machine: string,
+  subject: Subject,
   wanted: readonly string[] | undefined,
   stateLimit: number,
 ): TModel[] {
-  const all = [...modelsOf(program).values()].filter(model =>
-    model.groups.some(group => group.stack.machines.some(one => one.name === machine)),
-  )
+  const all = [...modelsOf(program).values()].filter(model => subject.isCheckedBy(searchOf(model)))
   if (wanted && wanted.length > 0) return all.filter(model => wanted.includes(model.name))
   const size = (model: TModel) =>
     model.expect.distinct ?? (model.expect.verdict === 'violated' ? 0 : Number.POSITIVE_INFINITY)
@@ -151,55 +151,6 @@ function sampled(all: readonly Mutant[], { sample, seed }: MutateOptions): reado
   const left = [...all]
   while (left.length > sample) left.splice(chance.between(0, left.length - 1), 1)
   return left
-}
-
-async function reportsOf(program: TProgram, models: readonly TModel[], states: number): Promise<(Report | string)[]> {
-  const machineOf = await linkMachines(program)
-  return models.map(model => {
-    const closed = close(model, program, machineOf)
-    if (closed.refused.length > 0) return closed.refused.join('; ')
-    return explore(closed, { ...noLimits, states }, () => {}, [], defaultSearchOptions)
-  })
-}
-
-async function checkMutant(
-  mutant: Mutant,
-  sources: readonly Source[],
-  models: readonly TModel[],
-  base: readonly (Report | string)[],
-  states: number,
-): Promise<{ readonly fate: MutantStatus; readonly by?: string }> {
-  const changed = sources.map(one => (one.file === mutant.file ? { ...one, text: applied(one.text, mutant) } : one))
-  const { program } = check(changed)
-  if (!program) return { fate: 'does not check' }
-  const known = modelsOf(program)
-  let [same, decided] = [true, true]
-  for (const [i, model] of models.entries()) {
-    const [before] = [base[i]]
-    const [after] = await reportsOf(program, [known.get(model.name) as TModel], states)
-    if (typeof after === 'string' || typeof before === 'string' || !after || !before)
-      return { fate: 'killed', by: `${model.name}: refused` }
-    const killer = killedBy(before, after)
-    if (killer !== undefined) return { fate: 'killed', by: `${model.name}: ${killer}` }
-    if (after.verdict === 'incomplete') decided = false
-    if (after.distinct !== before.distinct || after.generated !== before.generated || after.depth !== before.depth)
-      same = false
-  }
-  return { fate: !decided ? 'undecided' : same ? 'looks equivalent' : 'survived' }
-}
-
-/** Returns why a model kills a mutant: a new violation, an expected one that is gone, or a condition that is no longer reached. */
-function killedBy(before: Report, after: Report): string | undefined {
-  const failed = new Set(before.findings.map(one => one.property))
-  const fresh = after.findings.find(one => !failed.has(one.property))
-  if (fresh) return fresh.property
-  if (before.verdict === 'violated' && after.verdict !== 'violated' && after.verdict !== 'incomplete')
-    return `${[...failed].join(', ')} is no longer violated`
-  if (after.undecided && !before.undecided)
-    return `${after.undecided[0]?.run.property} is no longer reached within the bounds`
-  const unseenIn = (report: Report) => [...report.vacuous, ...(report.neverTrue ?? [])]
-  const unseen = unseenIn(after).find(one => !unseenIn(before).includes(one))
-  return unseen === undefined ? undefined : `never reached: ${unseen}`
 }
 
 /** The named mutants that belong to these machines: each must be caught by the property that it names. */

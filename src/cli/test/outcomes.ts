@@ -12,7 +12,7 @@ import { clearProgress, exploreModel, ink } from '../../search/explore-models.ts
 import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
 import { runScenario } from '../../simulate/scenario.ts'
 import { linkMachines, type Source, specFolder } from '../../specs/load.ts'
-import { basesIn, maxDefaultStates } from '../check/selection.ts'
+import { basesIn, maxDefaultStates, timedRuns } from '../check/selection.ts'
 import { checkTraceFiles, type TraceOptions } from '../conform/traces.ts'
 import { violatedBy } from '../mutate/named-mutants.ts'
 
@@ -22,8 +22,6 @@ interface Outcome {
   /** Shown if it failed. */
   readonly details?: string
 }
-
-const timedRuns = 20
 
 const outcome = (ok: boolean, title: string, ...details: readonly string[]): Outcome => ({
   status: ok ? 'ok' : 'FAILED',

@@ -1,0 +1,173 @@
+import { randomInt } from 'node:crypto'
+import { readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { Baseline, type Observed } from '../evidence/baseline.ts'
+import { type Check, scenariosOf, searchOf, walksOf } from '../evidence/checks.ts'
+import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger } from '../evidence/ledger.ts'
+import { evidenceText, hasMarks, withEvidence } from '../evidence/markdown.ts'
+import { drawn, mutantsOfSubject, tried } from '../evidence/mutation.ts'
+import { codeDigest, type Row, rowOf } from '../evidence/rows.ts'
+import { deferredFor } from '../evidence/selection.ts'
+import { type Subject, subjectsNamed, subjectsOf } from '../evidence/subjects.ts'
+import { statsOf } from '../formats/input/files.ts'
+import { isLibrary } from '../lang/library.ts'
+import type { TProgram } from '../lang/typed.ts'
+import { changeText } from '../report/mutation.ts'
+import { announce } from '../search/plan.ts'
+import { loadSpecs, modelsOf, type Source, specFolder } from '../specs/load.ts'
+import { printProblems } from '../specs/problems.ts'
+import { maxDefaultStates, modelsWithoutExpect, timedRuns } from './check/selection.ts'
+import { refuse } from './shared/refuse.ts'
+import { misuse } from './shared/verdict-code.ts'
+
+interface EvidenceOptions {
+  readonly mutants?: number
+  readonly seed?: number
+  readonly budget?: number
+  readonly page?: readonly string[]
+  readonly write?: boolean
+  readonly uncovered?: boolean
+  readonly cache?: string
+  readonly json?: boolean
+  readonly spec?: string
+}
+
+/** No search may take more than this share of a budget. */
+const largestShare = 0.1
+
+const tell = (text: string): boolean => process.stderr.write(`${text}\n`)
+
+/** `muster evidence`: runs the checks of a project, and says what they establish. Exits with 1 if one fails or a page is stale. */
+export async function run(names: readonly string[], options: EvidenceOptions): Promise<number> {
+  const wrong = misuseOf(names, options)
+  if (wrong !== undefined) return refuse(wrong)
+  const specs = await loadSpecs(options.spec)
+  printProblems(specs)
+  const { program, sources } = specs
+  if (!program) return misuse
+  const subjects = names.length > 0 ? subjectsNamed(names, program) : subjectsOf(program)
+  if (typeof subjects === 'string') return refuse(subjects)
+  if (subjects.length === 0) return refuse('there is no machine in these specs')
+  const file = path.relative('.', path.join(options.spec ?? specFolder(), 'evidence.json'))
+  const ledger = readLedger(file)
+  if (typeof ledger === 'string') return refuse(`${file}: ${ledger}`)
+  const unknown = [...Object.keys(ledger.walks), ...ledger.deferred].find(name => !modelsOf(program).has(name))
+  if (unknown !== undefined) return refuse(`${file}: there is no model ${JSON.stringify(unknown)}`)
+
+  const baseline = new Baseline(program, sources, options.cache)
+  const checks = checksOf(program, sources, ledger).filter(
+    check => names.length === 0 || subjects.some(one => one.isCheckedBy(check)),
+  )
+  const { observed, deferred, passed } = measured(checks, baseline, ledger, options.budget)
+  const writes = options.write === true && passed
+  if (writes && options.budget !== undefined) updateLedger(file, () => ({ deferred }))
+  const seed = options.seed ?? randomInt(2 ** 31)
+  const rows = subjects.map(subject => {
+    const own = observed.filter(one => subject.isCheckedBy(one.check))
+    const fresh = options.mutants && passed ? drawOf(subject, baseline, own, options.mutants, seed) : undefined
+    if (fresh && writes) updateLedger(file, now => ({ draws: { ...now.draws, [subject.name]: fresh } }))
+    const draw = fresh ?? new Map(Object.entries(ledger.draws)).get(subject.name)
+    return rowOf(subject, baseline, own, { draw, deferred: checks.filter(subject.isCheckedBy).length - own.length })
+  })
+  print(rows, options)
+  if (!passed && (options.write || options.mutants)) tell('muster: a check fails, so nothing was drawn or written')
+  const stale = passed && (options.page ?? []).filter(page => isStale(page, rows, writes)).length > 0
+  return passed && !stale ? 0 : 1
+}
+
+function misuseOf(
+  names: readonly string[],
+  { page = [], budget, mutants, seed, write }: EvidenceOptions,
+): string | undefined {
+  if (names.length > 0 && (page.length > 0 || budget !== undefined))
+    return '--page and --budget apply to all machines: name none'
+  if (mutants === 0 || budget === 0) return '--mutants and --budget must be at least 1'
+  if (seed !== undefined && mutants === undefined) return '--seed requires --mutants'
+  if (write && page.length === 0 && (budget ?? mutants) === undefined)
+    return '--write requires --page, --mutants or --budget'
+  for (const file of page) {
+    if (!statsOf(file)?.isFile()) return `${file}: there is no such file`
+    const bytes = readFileSync(file)
+    if (!bytes.equals(Buffer.from(String(bytes)))) return `${file} is not in UTF-8`
+    if (!hasMarks(String(bytes)))
+      return `${file} needs a line <!-- evidence --> or <!-- evidence short -->, and then a line <!-- end -->`
+  }
+  return undefined
+}
+
+/** The models that `muster test` would search or simulate, the walks of the ledger, and all scenarios. */
+function checksOf(program: TProgram, sources: readonly Source[], { walks }: Ledger): Check[] {
+  const models = [...modelsOf(program).values()].filter(one => !isLibrary(one))
+  const plain = modelsWithoutExpect(sources, models)
+  const ofModels = models.flatMap(model => {
+    const runs = walks[model.name]
+    const isMeant = model.expect.verdict !== undefined || (plain.includes(model) && runs === undefined)
+    if (model.world.running) return isMeant || runs ? [walksOf(model, runs ?? timedRuns)] : []
+    return [...(isMeant ? [searchOf(model)] : []), ...(runs ? [walksOf(model, runs)] : [])]
+  })
+  return [...scenariosOf(program), ...ofModels]
+}
+
+/** Runs the checks that the ledger does not defer. With a budget, it runs those too, and then chooses anew. */
+function measured(
+  checks: readonly Check[],
+  baseline: Baseline,
+  ledger: Ledger,
+  budget: number | undefined,
+): { readonly observed: readonly Observed[]; readonly deferred: readonly string[]; readonly passed: boolean } {
+  const isLeftOut = ({ kind, name, model }: Check): boolean =>
+    kind === 'search' &&
+    ((model.expect.distinct ?? 0) > maxDefaultStates || (budget === undefined && ledger.deferred.includes(name)))
+  const due = checks.filter(one => !isLeftOut(one))
+  const models = due.filter(one => one.kind !== 'scenario').map(one => one.model)
+  const progress = announce(models, due.length - models.length)
+  const allowance = { states: 2 * maxDefaultStates, ...(budget && { cpuSeconds: budget * largestShare }) }
+  const fails = ({ seen }: Observed): boolean => seen.unmet.length > 0 && seen.limit !== 'time'
+  const all = due.map(check => {
+    if (check.kind !== 'scenario') progress(check.model)
+    const one = baseline.observed(check, allowance)
+    if (fails(one)) tell(`FAILED ${check.name}: ${one.seen.unmet.join('; ')}`)
+    return one
+  })
+  const failed = all.filter(fails)
+  const deferred = budget === undefined ? [] : deferredFor(budget, all).filter(one => !fails(one))
+  const observed = all.filter(one => !deferred.includes(one))
+  const seconds = Math.round(observed.reduce((sum, one) => sum + one.seen.cpuSeconds, 0))
+  tell(`${observed.length - failed.length} passed, ${failed.length} failed, in ${seconds} CPU seconds`)
+  return { observed, deferred: deferred.map(one => one.check.name).sort(), passed: failed.length === 0 }
+}
+
+/** Tries random mutants until this many have compiled. */
+function drawOf(subject: Subject, baseline: Baseline, own: readonly Observed[], size: number, seed: number): Draw {
+  const all = mutantsOfSubject(subject, baseline.sources)
+  tell(
+    `muster: drawing ${Math.min(size, all.length)} of the ${all.length} mutants of ${subject.name} with seed ${seed}`,
+  )
+  const mutants: DrawnMutant[] = []
+  for (const mutant of drawn(all, seed)) {
+    const { fate, by } = tried(mutant, baseline, own)
+    if (fate === 'does not check') continue
+    tell(`  ${fate}: ${mutant.name}: ${by ?? changeText(mutant)}`)
+    mutants.push({ name: mutant.name, change: changeText(mutant), fate, ...(by !== undefined && { by }) })
+    if (mutants.length === size) break
+  }
+  return { seed, code: codeDigest(subject, baseline.sources), mutants }
+}
+
+function print(rows: readonly Row[], { json, uncovered, page }: EvidenceOptions): void {
+  if (json) process.stdout.write(`${JSON.stringify({ version: 1, machines: rows }, null, 2)}\n`)
+  else if (uncovered) process.stdout.write([...new Set(rows.flatMap(row => row.uncovered)), ''].join('\n'))
+  else if (!page) process.stdout.write(evidenceText(rows))
+}
+
+/** Compares a page with the rows, or brings it up to date. */
+function isStale(file: string, rows: readonly Row[], writes: boolean): boolean {
+  const text = readFileSync(file, 'utf8')
+  const wanted = withEvidence(text, rows)
+  if (wanted === text) return false
+  if (writes) writeFileSync(file, wanted)
+  const present = new Set(text.split('\n'))
+  const missing = wanted.split('\n').filter(line => !present.has(line))
+  tell(writes ? `wrote ${file}` : [`${file} is stale; --write updates it`, ...missing].join('\n+ '))
+  return !writes
+}

@@ -1,0 +1,157 @@
+/*
+ * This folder measures what a project's models establish. A check is one deterministic search, series of walks or scenario. Each runs on
+ * machines with probes (`instrumented`), so that its `Observation` says which code it has reached. From these observations come the
+ * table (`rows`), the choice of checks for CI (`selection`), and the checks that can notice a mutant (`mutation`).
+ */
+
+import { whyNotChecked, whyNotRun } from '../explore/model/checker-only.ts'
+import { close } from '../explore/model/close.ts'
+import type { ClosedModel } from '../explore/model/closed.ts'
+import { type Limits, noLimits, type Verdict } from '../explore/results/report.ts'
+import { defaultSearchOptions, explore } from '../explore/search/search.ts'
+import { simulating } from '../explore/search/simulate.ts'
+import { isLibrary } from '../lang/library.ts'
+import type { TModel, TProgram, TScenario } from '../lang/typed.ts'
+import { compileLate } from '../search/compile-late.ts'
+import { defaultMemoryLimit, memoryGuard } from '../search/drive.ts'
+import { unmetOf } from '../search/explore-models.ts'
+import { simulationRuns } from '../simulate/model/runs.ts'
+import { runScenario } from '../simulate/scenario.ts'
+import { modelsOf } from '../specs/load.ts'
+import type { Hits, Instrumented } from './instrumented.ts'
+import { machinesIn } from './subjects.ts'
+
+export type Check = { readonly name: string; readonly module: string; readonly model: TModel } & (
+  | { readonly kind: 'search' }
+  | { readonly kind: 'walks'; readonly runs: number }
+  | { readonly kind: 'scenario'; readonly index: number }
+)
+
+/** Walks and scenarios that find nothing have the verdict `holds` here, and the table never counts them as exhaustive. */
+interface Result {
+  readonly verdict: Verdict | 'refused'
+  readonly violated: readonly string[]
+  readonly vacuous: readonly string[]
+  /** The liveness properties that are open when a run leaves the bounds. */
+  readonly undecided: readonly string[]
+  readonly assumed: readonly string[]
+  /** The distinct states, the generated states and the depth of a search, or the steps of walks. */
+  readonly counts: readonly number[]
+  /** Why the check does not pass. */
+  readonly unmet: readonly string[]
+  /** The limit that has ended a search. */
+  readonly limit?: string
+}
+
+export interface Observation extends Result {
+  readonly hits: Hits
+  readonly work: number
+  readonly cpuSeconds: number
+}
+
+export interface Allowance {
+  readonly states?: number
+  readonly fuel?: number
+  readonly cpuSeconds?: number
+}
+
+const passed: Result = {
+  verdict: 'holds',
+  violated: [],
+  vacuous: [],
+  undecided: [],
+  assumed: [],
+  counts: [],
+  unmet: [],
+}
+const walkDepth = 500
+
+export function searchOf(model: TModel): Check {
+  return { kind: 'search', name: model.name, module: model.module, model }
+}
+
+export function walksOf(model: TModel, runs: number): Check {
+  return { kind: 'walks', name: `${runs} walks of ${model.name}`, module: model.module, model, runs }
+}
+
+export function scenariosOf(program: TProgram): Check[] {
+  return [...program.modules.values()]
+    .filter(one => !isLibrary(one))
+    .flatMap(({ name: module, scenarios }) =>
+      scenarios.map(
+        ({ title, model }, index): Check => ({ kind: 'scenario', name: `"${title}"`, module, model, index }),
+      ),
+    )
+}
+
+/** Compiles the machines of a check, so that neither their constants nor the compiler count towards it. */
+export function prepare({ model }: Check, code: Instrumented): void {
+  code.reset()
+  for (const { name } of [...machinesIn(model), ...model.monitors]) code.machineOf(name)
+}
+
+/** Runs a check on the given code, which may be a mutant of the program that declares the check. */
+export function observe(check: Check, code: Instrumented, allowance: Allowance = {}): Observation {
+  prepare(check, code)
+  code.reset(allowance.fuel)
+  const before = process.cpuUsage()
+  const spent = (): number => Object.values(process.cpuUsage(before)).reduce((a, b) => a + b) / 1e6
+  const { states = noLimits.states, cpuSeconds } = allowance
+  const bytes = defaultMemoryLimit()
+  const enough = (): false | string => cpuSeconds !== undefined && spent() > cpuSeconds && 'time'
+  const result = resultOf(check, code, { ...noLimits, states, bytes, full: memoryGuard(bytes), enough })
+  return { ...result, hits: code.hits(), work: code.work, cpuSeconds: spent() }
+}
+
+function resultOf(check: Check, code: Instrumented, limits: Limits): Result {
+  const { program, machineOf } = code
+  if (check.kind === 'scenario') {
+    const played = runScenario(program.modules.get(check.module)?.scenarios[check.index] as TScenario, code)
+    if (played.ok) return passed
+    const { file, line, why, values } = played.failure
+    const unmet = [`${file}:${line}: ${why}`, ...values.map(one => `${one.name}: ${one.value}`)]
+    return { ...passed, verdict: 'violated', violated: [`line ${line}`], unmet }
+  }
+  const model = modelsOf(program).get(check.model.name) as TModel
+  const closed = close(model, program, machineOf)
+  const unmet = [...closed.refused, ...(model.world.running ? [...whyNotRun(closed), ...whyNotChecked(closed)] : [])]
+  if (unmet.length > 0) return { ...passed, verdict: 'refused', unmet }
+  return check.kind === 'search' ? searched(model, closed, limits) : walked(model, closed, check.runs)
+}
+
+function searched(model: TModel, closed: ClosedModel, limits: Limits): Result {
+  const { expect } = model
+  compileLate(defaultSearchOptions.expand)
+  const wanted = expect.violated.map(one => one.property)
+  const report = explore(closed, limits, () => {}, wanted, { ...defaultSearchOptions, expected: expect.distinct ?? 0 })
+  return {
+    verdict: report.verdict,
+    violated: report.findings.map(one => one.property),
+    vacuous: report.vacuous,
+    undecided: report.undecided?.map(one => one.run.property) ?? [],
+    assumed: report.assumed ?? [],
+    counts: [report.distinct, report.generated, report.depth],
+    unmet: unmetOf({ ...model, expect: { verdict: 'holds', ...expect } }, report),
+    ...(report.limit !== undefined && !report.undecided && { limit: report.limit }),
+  }
+}
+
+function walked(model: TModel, closed: ClosedModel, runs: number): Result {
+  const { steps, found } = model.world.running
+    ? returned(simulationRuns(closed, 1, runs, () => false))
+    : returned(simulating(closed, { seed: 1, runs, depth: walkDepth }, noLimits))
+  const expected = model.expect.violated.map(one => one.property)
+  if (!found)
+    return { ...passed, counts: [steps], unmet: expected.map(one => `expected a violation of ${one}, found none`) }
+  const { property } = 'finding' in found ? found.finding : found
+  const repeat = `${property} is violated: muster simulate walks ${model.name} --seed 1 --runs ${runs}`
+  const unmet = expected.includes(property) ? [] : [repeat]
+  return { ...passed, verdict: 'violated', violated: [property], counts: [steps], unmet }
+}
+
+function returned<T>(steps: Generator<unknown, T>): T {
+  for (;;) {
+    const { done, value } = steps.next()
+    if (done) return value
+  }
+}

@@ -1,0 +1,100 @@
+import { produce } from 'immer'
+import { match, P } from 'ts-pattern'
+import { external } from '../core/external.ts'
+import type { AnyMachine } from '../core/machine.ts'
+import { Context } from '../emit/file.ts'
+import { type Exports, libraries, link } from '../emit/link.ts'
+import { emitModule } from '../emit/module.ts'
+import { probeLibrary, probesOf } from '../emit/probes.ts'
+import type { TMachine, TModule, TProgram } from '../lang/typed.ts'
+import { provideExterns } from '../specs/externs/machines.ts'
+import { provideServices } from '../specs/externs/services.ts'
+import { machinesOf } from '../specs/load.ts'
+
+/** For each module that has run, a `1` for each of its counters that is positive, and a `0` for the others. */
+export type Hits = Readonly<Record<string, string>>
+
+/** A mutant can make a simulation send messages for ever. This ends it. */
+export class OutOfFuel extends Error {}
+
+/** The machines of a program, compiled in memory with probes. */
+export class Instrumented {
+  readonly program: TProgram
+  /** The number of probes that have run since `reset`. */
+  work = 0
+  #fuel = Number.POSITIVE_INFINITY
+  readonly #texts: Map<string, string>
+  readonly #counters = new Map<string, Float64Array>()
+  readonly #machines = new Map<string, AnyMachine>()
+  readonly #load: (module: string) => Exports
+
+  constructor(program: TProgram, texts = new Map<string, string>()) {
+    this.program = program
+    this.#texts = texts
+    const imports: Record<string, Exports> = {
+      ...libraries,
+      immer: { produce },
+      'ts-pattern': { match, P },
+      'src/core/external': { external },
+    }
+    const textOf = (name: string): string | undefined => {
+      const module = program.modules.get(name) as TModule
+      const probes = probesOf(module)
+      imports[probeLibrary(name)] = { $probe: this.#counting(name, probes.size) }
+      if (!texts.has(name)) texts.set(name, emitModule(module, program, { types: false, probes }))
+      return texts.get(name)
+    }
+    this.#load = link({ textOf, libraries: imports })
+    provideServices()
+  }
+
+  #counting(module: string, size: number): (counter: number, value?: unknown) => unknown {
+    const counters = new Float64Array(size)
+    this.#counters.set(module, counters)
+    return (counter, value) => {
+      if (++this.work > this.#fuel) throw new OutOfFuel()
+      const at = value === false ? counter + 1 : counter
+      counters[at] = (counters[at] as number) + 1
+      return value
+    }
+  }
+
+  readonly machineOf = (name: string): AnyMachine => {
+    const known = this.#machines.get(name)
+    if (known) return known
+    const typed = machinesOf(this.program).get(name) as TMachine
+    const exported = new Context(this.program, false).exportsOf(typed.module).of.get(typed) as string
+    const machine = this.#load(typed.module)[exported] as AnyMachine
+    provideExterns(machine)
+    this.#machines.set(name, machine)
+    return machine
+  }
+
+  /** Compiles a program that differs from this one only within the bodies of one file, and reuses the code of the others. */
+  withChanged(program: TProgram, file: string): Instrumented {
+    const texts = new Map(this.#texts)
+    for (const module of program.modules.values())
+      if ([module, ...module.machines.flatMap(one => one.included)].some(one => one.file === file))
+        texts.delete(module.name)
+    return new Instrumented(program, texts)
+  }
+
+  reset(fuel = Number.POSITIVE_INFINITY): void {
+    for (const counters of this.#counters.values()) counters.fill(0)
+    this.work = 0
+    this.#fuel = fuel
+  }
+
+  count(module: string, counters: readonly number[]): number {
+    return counters.reduce((sum, one) => sum + (this.#counters.get(module)?.[one] ?? 0), 0)
+  }
+
+  hits(): Hits {
+    const ran = [...this.#counters].filter(([, counters]) => counters.some(Boolean))
+    return Object.fromEntries(ran.map(([module, counters]) => [module, counters.map(Math.sign).join('')]))
+  }
+}
+
+export function isHit(hits: Hits, module: string, counters: readonly number[]): boolean {
+  return counters.some(one => hits[module]?.[one] === '1')
+}

@@ -1,0 +1,80 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { isMatching, P } from 'ts-pattern'
+
+/** One mutant of a recorded draw. */
+export interface DrawnMutant {
+  readonly name: string
+  readonly change: string
+  readonly fate: string
+  readonly by?: string
+  /** Added by hand: why the mutant cannot change behaviour. It then counts neither way. */
+  readonly equivalent?: string
+}
+
+export interface Draw {
+  readonly seed: number
+  /** The digest of the code from which the mutants were drawn. */
+  readonly code: string
+  readonly mutants: readonly DrawnMutant[]
+}
+
+/** The file `evidence.json` beside the specs. It holds the choices and the measurements that a run does not repeat. */
+export interface Ledger {
+  readonly version: 1
+  /** The number of seeded walks, by model. */
+  readonly walks: Readonly<Record<string, number>>
+  /** The models whose search is left out for its cost. */
+  readonly deferred: readonly string[]
+  /** The latest draw of mutants, by subject. */
+  readonly draws: Readonly<Record<string, Draw>>
+}
+
+const empty: Ledger = { version: 1, walks: {}, deferred: [], draws: {} }
+
+const isRecord = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+const isDraw = isMatching({
+  seed: P.number,
+  code: P.string,
+  mutants: P.array({ name: P.string, change: P.string, fate: P.string, equivalent: P.optional(P.string) }),
+})
+const fields = new Map<string, readonly [wanted: string, fits: (value: unknown) => boolean]>([
+  ['version', ['1', value => value === 1]],
+  [
+    'walks',
+    [
+      'a positive whole number for each model, as in { "Big": 100 }',
+      value => isRecord(value) && Object.values(value).every(one => Number.isSafeInteger(one) && one > 0),
+    ],
+  ],
+  ['deferred', ['a list of names of models', isMatching(P.array(P.string))]],
+  ['draws', ['what --mutants has recorded', value => isRecord(value) && Object.values(value).every(isDraw)]],
+])
+
+/** Returns the ledger, or what is wrong with it. */
+export function parseLedger(text: string): Ledger | string {
+  let given: unknown
+  try {
+    given = JSON.parse(text.replace(/^\uFEFF/, ''))
+  } catch (error) {
+    return (error as Error).message
+  }
+  if (!isRecord(given)) return 'expected a JSON object'
+  for (const [name, value] of Object.entries(given)) {
+    const [wanted, fits] = fields.get(name) ?? []
+    if (!fits) return `unknown field ${JSON.stringify(name)}; the fields are ${[...fields.keys()].join(', ')}`
+    if (!fits(value)) return `"${name}" must be ${wanted}`
+  }
+  return { ...empty, ...given }
+}
+
+export function readLedger(file: string): Ledger | string {
+  return existsSync(file) ? parseLedger(readFileSync(file, 'utf8')) : empty
+}
+
+/** Changes the file as it is now, because measurements take long and another one may have ended meanwhile. */
+export function updateLedger(file: string, change: (now: Ledger) => Partial<Ledger>): void {
+  const now = readLedger(file)
+  if (typeof now === 'string') throw new Error(`${file}: ${now}`)
+  writeFileSync(file, `${JSON.stringify({ ...now, ...change(now) }, null, 2)}\n`)
+}

@@ -1,0 +1,86 @@
+import { count } from '../report/check-text.ts'
+import type { Extent, Row } from './rows.ts'
+
+const quoted = (all: readonly string[]): string => all.map(one => `\`${one.replaceAll('`', "'")}\``).join(', ')
+const counted = (n: number, one: string, many = `${one}s`): string => `${count(n)} ${n === 1 ? one : many}`
+
+const columns = {
+  Machine: row => row.name,
+  'Safety properties': row => count(row.safety.length),
+  Liveness: ({ liveness, assumedLiveness: { length: assumed } }) =>
+    `${liveness.length || 'none'}${assumed > 0 ? `, and ${assumed} with assumptions` : ''}`,
+  'Largest search': ({ largest: [first] }) => (first ? sizeText(first) : 'none'),
+  'No search has': row => row.omitted.join(', ') || '–',
+  'Conditions both ways': ({ conditions, uncovered }) =>
+    conditions === 0
+      ? '–'
+      : `${Math.floor((100 * (conditions - uncovered.length)) / conditions)} % of ${count(conditions)}`,
+  'Mutants caught': ({ mutation }) =>
+    mutation ? `${mutation.killed} of ${mutation.of}${mutation.current ? '' : ' (earlier code)'}` : 'not measured',
+  'Known violations': row => count(row.violations.length),
+} satisfies Record<string, (row: Row) => string>
+
+function tableText(rows: readonly Row[], wanted: readonly (keyof typeof columns)[]): string {
+  const cells = [wanted, ...rows.map(row => wanted.map(name => columns[name](row)))]
+  const widths = wanted.map((_, i) => Math.max(...cells.map(line => line[i]?.length ?? 0)))
+  const lines = cells.map(line => `| ${line.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |\n`)
+  return lines.toSpliced(1, 0, `|${widths.map(width => '-'.repeat(width + 2)).join('|')}|\n`).join('')
+}
+
+function sizeText({ states, nodes }: Extent): string {
+  return `${counted(states, 'state')}, ${counted(nodes, 'node')}`
+}
+
+function detailsText(row: Row): string {
+  const { checks, mutation } = row
+  const extentText = (one?: Extent): string =>
+    one ? `\`${one.model}\` has ${[sizeText(one), ...one.bounds].join(', ')}` : ''
+  const passing = [
+    counted(checks.searches, 'exhaustive search', 'exhaustive searches'),
+    counted(checks.walks, 'seeded walk'),
+    counted(checks.scenarios, 'scenario'),
+  ]
+  const items: readonly (readonly [string, string])[] = [
+    ['Machines', quoted(row.machines.filter(one => one !== row.name))],
+    ['Without a violation', passing.join(', ')],
+    ['Left out for their cost', checks.deferred > 0 ? counted(checks.deferred, 'model') : ''],
+    ['Safety', quoted(row.safety)],
+    ['Safety in walks only', quoted(row.safetyInWalks)],
+    ['Liveness', quoted(row.liveness)],
+    ['Liveness with assumptions', quoted(row.assumedLiveness)],
+    ['Most states', extentText(row.largest[0])],
+    ['Most nodes', extentText(row.largest[1])],
+    ['Faults in walks only', row.faultsInWalks.join(', ')],
+    [
+      'Mutants',
+      mutation ? `drawn with seed ${mutation.seed}, not counting ${mutation.equivalent} marked as equivalent` : '',
+    ],
+    ['Inconclusive', row.inconclusive.map(one => `${quoted([one.model])} is ${one.verdict}`).join(', ')],
+    ['Known violations', row.violations.map(one => `${quoted([one.check])} (${one.properties.join(', ')})`).join(', ')],
+  ]
+  const lines = items.filter(([, text]) => text !== '').map(([label, text]) => folded(`- ${label}: ${text}.`))
+  return `### ${row.name}\n\n${lines.join('\n')}\n`
+}
+
+function folded(line: string): string {
+  return (line.match(/\S.{0,115}(?= |$)|\S+/g) ?? []).join('\n  ')
+}
+
+export function evidenceText(rows: readonly Row[]): string {
+  return [tableText(rows, Object.keys(columns) as (keyof typeof columns)[]), ...rows.map(detailsText)].join('\n')
+}
+
+const marked = /^(<!-- evidence( short)? -->(\r?\n))(?:(?!<!--)[\s\S])*(<!-- end -->)/gm
+
+export function hasMarks(page: string): boolean {
+  return page.search(marked) >= 0
+}
+
+/** Fills a page's sections from `<!-- evidence -->` or `<!-- evidence short -->` to `<!-- end -->`. */
+export function withEvidence(page: string, rows: readonly Row[]): string {
+  const short = ['Machine', 'Safety properties', 'Liveness', 'Conditions both ways', 'Mutants caught'] as const
+  return page.replace(marked, (_, open: string, isShort: string | undefined, newline: string, end: string) => {
+    const text = isShort ? tableText(rows, short) : evidenceText(rows)
+    return open + `\n${text}\n`.replaceAll('\n', newline) + end
+  })
+}

@@ -1,0 +1,106 @@
+import { Breach } from '../core/machine.ts'
+import { random } from '../core/random.ts'
+import { probesOf } from '../emit/probes.ts'
+import { check as checkFiles, parsedOf } from '../lang/check.ts'
+import { applied, type Mutant, mutantsIn, mutantsOf } from '../lang/mutants.ts'
+import type { FnDecl } from '../lang/tree.ts'
+import type { TMachine, TModule } from '../lang/typed.ts'
+import type { Outcome } from '../report/mutation.ts'
+import { closure, type Source } from '../specs/load.ts'
+import type { Baseline, Observed } from './baseline.ts'
+import { type Observation, observe, prepare } from './checks.ts'
+import { type Instrumented, isHit, OutOfFuel } from './instrumented.ts'
+import { machinesIn, type Subject } from './subjects.ts'
+
+/** A mutant may take this many times the states and the work of the original, and a little more for small checks. */
+const growth = { factor: 4, states: 50_000, work: 10_000_000 }
+
+/** All mutants of a subject's machines, and then of its functions. */
+export function mutantsOfSubject({ machines, functions }: Subject, sources: readonly Source[]): Mutant[] {
+  const textOf = ({ file }: TMachine): string => sources.find(one => one.file === file)?.text ?? ''
+  const inFunctions = (source: Source): Mutant[] => {
+    const starts = functions.filter(fn => fn.module === source.module).map(fn => fn.span.start)
+    const items = parsedOf(source).tree?.items ?? []
+    const wanted = items.filter((one): one is FnDecl => one.kind === 'fn' && starts.includes(one.span.start))
+    return mutantsIn(wanted, source.file, source.text)
+  }
+  return [...machines.flatMap(one => mutantsOf(one, textOf(one), sources)), ...sources.flatMap(inFunctions)]
+}
+
+/** The mutants in the order in which this seed draws them. */
+export function* drawn(all: readonly Mutant[], seed: number): Generator<Mutant> {
+  const chance = random(seed)
+  const left = [...all]
+  while (left.length > 0) yield* left.splice(chance.between(0, left.length - 1), 1)
+}
+
+/** Tries a mutant on the checks that reach its code, the cheapest first. Changed counts of states do not kill it. */
+export function tried(mutant: Mutant, { code, sources }: Baseline, all: readonly Observed[]): Outcome {
+  const reaching = all.filter(reaches(mutant, code)).sort((a, b) => costOf(a.seen) - costOf(b.seen))
+  const homes = new Set(reaching.map(one => one.check.module))
+  const roots = sources.filter(one => homes.has(one.module) || one.file === mutant.file)
+  const { program } = checkFiles(
+    closure(sources, roots).map(one => (one.file === mutant.file ? { ...one, text: applied(one.text, mutant) } : one)),
+  )
+  if (!program) return { mutant, fate: 'does not check' }
+  for (const { check } of reaching) prepare(check, code)
+  const changed = code.withChanged(program, mutant.file)
+  const fates = new Set<Outcome['fate']>()
+  for (const one of reaching) {
+    const { fate, by } = fateIn(one, changed)
+    if (fate === 'killed') return { mutant, fate, by: `${one.check.name}: ${by}` }
+    fates.add(fate)
+  }
+  return { mutant, fate: (['undecided', 'survived'] as const).find(one => fates.has(one)) ?? 'looks equivalent' }
+}
+
+/** Unlike the time, this is the same in every run. A generated state costs about as much as ten probes. */
+function costOf({ work, counts: [steps = 0, generated = steps] }: Observation): number {
+  return work + 10 * generated
+}
+
+function reaches({ file, span }: Mutant, { program }: Instrumented): (one: Observed) => boolean {
+  const hasFile = (one: TMachine): boolean => [one, ...one.included].some(part => part.file === file)
+  const modules = [...program.modules.values()].filter(one => one.file === file || one.machines.some(hasFile))
+  const regionsIn = (module: TModule) => probesOf(module).regions.map(one => ({ ...one, module: module.name }))
+  const [innermost] = modules
+    .flatMap(regionsIn)
+    .filter(one => one.file === file && one.span.start <= span.start && span.end <= one.span.end)
+    .sort((a, b) => a.span.end - a.span.start - (b.span.end - b.span.start))
+  if (innermost) return ({ seen }) => isHit(seen.hits, innermost.module, innermost.counters)
+  // Declarations have no probes.
+  return ({ check }) => machinesIn(check.model).some(hasFile)
+}
+
+function fateIn({ check, seen: before }: Observed, code: Instrumented): Omit<Outcome, 'mutant'> {
+  const states = growth.factor * (before.counts[0] ?? 0) + growth.states
+  try {
+    const after = observe(check, code, { states, fuel: growth.factor * before.work + growth.work })
+    const expected = check.kind === 'search' ? check.model.expect.violated.map(one => one.property) : []
+    const by = killedBy(before, after, expected)
+    if (by !== undefined) return { fate: 'killed', by }
+    if (after.limit !== undefined) return { fate: 'undecided' }
+    return { fate: String(after.counts) === String(before.counts) ? 'looks equivalent' : 'survived' }
+  } catch (error) {
+    if (error instanceof OutOfFuel) return { fate: 'undecided' }
+    if (error instanceof Breach) return { fate: 'killed', by: error.message }
+    throw error
+  }
+}
+
+/** Why a check fails with a mutant: a new violation, an expected one that is gone, or a condition that is no longer reached. */
+function killedBy(before: Observation, after: Observation, expected: readonly string[]): string | undefined {
+  // A check that fails anyway tells nothing.
+  if (before.verdict === 'refused' || (before.verdict === 'violated' && expected.length === 0)) return undefined
+  if (after.verdict === 'refused') return 'refused'
+  const fresh = (of: 'violated' | 'undecided' | 'vacuous'): string | undefined =>
+    after[of].find(one => !before[of].includes(one))
+  if (expected.length > 0) {
+    const gone = expected.filter(one => before.violated.includes(one) && !after.violated.includes(one))
+    if (gone.length === 0 || after.limit !== undefined) return undefined
+    return fresh('violated') ?? `${gone.join(', ')} is no longer violated`
+  }
+  if (after.verdict === before.verdict || (after.limit !== undefined && after.verdict !== 'violated')) return undefined
+  if (fresh('undecided')) return `${fresh('undecided')} is no longer reached within the bounds`
+  return fresh('violated') ?? (fresh('vacuous') && `never reached: ${fresh('vacuous')}`)
+}

@@ -1,0 +1,150 @@
+import type { Condition } from '../emit/probes.ts'
+import { statementsIn } from '../lang/interpret/walk.ts'
+import { lex } from '../lang/lexer.ts'
+import type { TModel, TProperty } from '../lang/typed.ts'
+import type { Source } from '../specs/load.ts'
+import { type Baseline, digestOf, type Observed } from './baseline.ts'
+import { isHit } from './instrumented.ts'
+import type { Draw } from './ledger.ts'
+import { conditionsOf, type Subject } from './subjects.ts'
+import { boundsOf, faultKinds, faultsOf, nodesOf } from './worlds.ts'
+
+export interface Extent {
+  readonly model: string
+  readonly states: number
+  readonly nodes: number
+  readonly bounds: readonly string[]
+}
+
+/** What the checks establish about one subject. This is also the JSON of `muster evidence`. */
+export interface Row {
+  readonly name: string
+  readonly machines: readonly string[]
+  /** The searches that hold, the walks and scenarios that pass, and the models that were not searched. */
+  readonly checks: Readonly<Record<'searches' | 'walks' | 'scenarios' | 'deferred', number>>
+  readonly safety: readonly string[]
+  readonly safetyInWalks: readonly string[]
+  readonly liveness: readonly string[]
+  /** These hold only in models that assume a bound, or that a message is repeated for ever. */
+  readonly assumedLiveness: readonly string[]
+  /** The searches with the most states and with the most nodes. */
+  readonly largest: readonly Extent[]
+  readonly omitted: readonly string[]
+  readonly faultsInWalks: readonly string[]
+  /** The models that are vacuous, incomplete or refused. */
+  readonly inconclusive: readonly { readonly model: string; readonly verdict: string }[]
+  readonly violations: readonly { readonly check: string; readonly properties: readonly string[] }[]
+  readonly conditions: number
+  readonly uncovered: readonly string[]
+  readonly mutation?: Readonly<Record<'seed' | 'killed' | 'of' | 'equivalent', number>> & { readonly current: boolean }
+}
+
+const names = (all: readonly string[], except: readonly string[] = []): string[] =>
+  [...new Set(all)].filter(one => !except.includes(one)).sort()
+
+const isLiveness = ({ temporal }: TProperty): boolean => /eventually|leadsTo/i.test(temporal)
+
+/** A derived model turns a property off by making it `true`. */
+function activeIn({ properties }: TModel): TProperty[] {
+  return properties.filter(one => one.temporal !== 'sometimes' && (one.goal ?? one.condition).kind !== 'literal')
+}
+
+/** The invariants and refinements of a model, and the assertions of its monitors. */
+export function safetyOf(model: TModel): string[] {
+  const bodies = model.monitors.flatMap(one => [...one.handlers, ...one.routines])
+  return [
+    ...activeIn(model).flatMap(one => (isLiveness(one) ? [] : [one.name])),
+    ...bodies.flatMap(({ body }) => [...statementsIn(body)].flatMap(one => (one.kind === 'assert' ? [one.name] : []))),
+    ...(model.deadlock ? ['no deadlock'] : []),
+  ]
+}
+
+export function livenessOf(model: TModel): string[] {
+  return activeIn(model).flatMap(one => (isLiveness(one) ? [one.name] : []))
+}
+
+/** Changes with the tokens of the subject's machines and functions, but not with comments, layout or models. */
+export function codeDigest({ machines, functions }: Subject, sources: readonly Source[]): string {
+  const places = [
+    ...machines.flatMap(one => [one, ...one.included]),
+    ...functions.map(({ module, span }) => ({ file: sources.find(one => one.module === module)?.file ?? '', span })),
+  ]
+  const tokens = places.map(one => lex(textAt(one, sources), '').tokens.map(token => token.text))
+  return digestOf(tokens.map(one => one.join(' ')).sort())
+}
+
+export function textAt({ file, span }: Pick<Condition, 'file' | 'span'>, sources: readonly Source[]): string {
+  return sources.find(one => one.file === file)?.text.slice(span.start, span.end) ?? ''
+}
+
+export function rowOf(
+  subject: Subject,
+  { code, sources }: Baseline,
+  all: readonly Observed[],
+  { deferred, draw }: { readonly deferred: number; readonly draw: Draw | undefined },
+): Row {
+  const holding = all.filter(one => one.seen.verdict === 'holds')
+  const [searches = [], walks = [], scenarios = []] = ['search', 'walks', 'scenario'].map(kind =>
+    holding.filter(one => one.check.kind === kind),
+  )
+  const gathered = (from: readonly Observed[], of: (model: TModel) => Iterable<string>): string[] =>
+    from.flatMap(one => [...of(one.check.model)])
+  const faultsIn = (from: readonly Observed[]): string[] => gathered(from, model => faultsOf(model.world).keys())
+  const safety = names(gathered(searches, safetyOf))
+  const unconditional = searches.filter(one => one.seen.assumed.length === 0)
+  const liveness = names(gathered(unconditional, livenessOf))
+  const omitted = faultKinds.filter(one => !faultsIn(searches).includes(one))
+  const conditions = conditionsOf([...subject.machines, ...subject.functions], code.program)
+  const walked = (model: TModel): string[] =>
+    safetyOf({ ...model, properties: model.properties.filter(one => one.temporal === 'always') })
+  return {
+    name: subject.name,
+    machines: names(subject.machines.map(one => one.decl.name.source ?? one.name)),
+    checks: {
+      searches: searches.length,
+      walks: walks.reduce((sum, { check }) => sum + (check.kind === 'walks' ? check.runs : 0), 0),
+      scenarios: scenarios.length,
+      deferred,
+    },
+    safety,
+    safetyInWalks: names(gathered(walks, walked), safety),
+    liveness,
+    assumedLiveness: names(gathered(searches, livenessOf), liveness),
+    largest: largestOf(searches, subject),
+    omitted,
+    faultsInWalks: omitted.filter(one => faultsIn(walks).includes(one)),
+    inconclusive: all.flatMap(({ check, seen: { verdict } }) =>
+      verdict === 'holds' || verdict === 'violated' ? [] : [{ model: check.name, verdict }],
+    ),
+    violations: all.flatMap(({ check, seen: { violated } }) =>
+      violated.length > 0 ? [{ check: check.name, properties: names(violated) }] : [],
+    ),
+    conditions: conditions.length,
+    uncovered: conditions.flatMap(one => gapOf(one, all, sources)),
+    ...(draw && { mutation: scoreOf(draw, codeDigest(subject, sources)) }),
+  }
+}
+
+function largestOf(searches: readonly Observed[], subject: Subject): Extent[] {
+  const extents = searches.map(({ check: { model }, seen }): Extent => {
+    return { model: model.name, states: seen.counts[0] ?? 0, nodes: nodesOf(model, subject), bounds: boundsOf(model) }
+  })
+  const byStates = extents.filter(one => one.nodes > 0).sort((a, b) => b.states - a.states)
+  const byNodes = byStates.toSorted((a, b) => b.nodes - a.nodes)
+  return [...new Set([...byStates.slice(0, 1), ...byNodes.slice(0, 1)])]
+}
+
+function gapOf(condition: Condition, all: readonly Observed[], sources: readonly Source[]): string[] {
+  const [held, failed] = [condition.held, condition.failed].map(counters =>
+    all.some(({ seen }) => isHit(seen.hits, condition.owner.module, counters)),
+  )
+  if (held && failed) return []
+  const how = held || failed ? `always ${held}` : 'never evaluated'
+  return [`${condition.file}:${condition.span.line}: ${how}: ${textAt(condition, sources).split('\n')[0]?.trim()}`]
+}
+
+function scoreOf({ seed, code, mutants }: Draw, now: string): NonNullable<Row['mutation']> {
+  const killed = mutants.filter(one => one.fate === 'killed').length
+  const equivalent = mutants.filter(one => one.fate !== 'killed' && one.equivalent).length
+  return { seed, killed, of: mutants.length - equivalent, equivalent, current: code === now }
+}

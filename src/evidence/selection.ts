@@ -1,0 +1,33 @@
+import type { Observed } from './baseline.ts'
+import { livenessOf, safetyOf } from './rows.ts'
+import { faultsOf } from './worlds.ts'
+
+/** What a search adds: the code that it reaches, and each property of its file under each kind of fault. */
+function featuresOf({ check: { module, model }, seen }: Observed): string[] {
+  const reached = Object.entries(seen.hits).flatMap(([name, hits]) =>
+    [...hits].flatMap((hit, counter) => (hit === '1' ? [`${name} ${counter}`] : [])),
+  )
+  const properties = seen.verdict === 'holds' ? [...safetyOf(model), ...livenessOf(model)] : [model.name]
+  const faults = ['', ...faultsOf(model.world).keys()]
+  return [...reached, ...properties.flatMap(name => faults.map(fault => `${module} ${name} ${fault}`))]
+}
+
+/**
+ * Returns the searches that do not fit into the time, beside all walks and scenarios. It keeps taking the search that adds most
+ * features for each second, and when none adds any, the cheapest.
+ */
+export function deferredFor(cpuSeconds: number, all: readonly Observed[]): Observed[] {
+  const searches = all.filter(one => one.check.kind === 'search')
+  let left = all.reduce((rest, one) => rest - (searches.includes(one) ? 0 : one.seen.cpuSeconds), cpuSeconds)
+  let open = searches.filter(one => one.seen.limit !== 'time').map(one => ({ one, adds: featuresOf(one) }))
+  const chosen = new Set<Observed>()
+  for (;;) {
+    const worth = ({ one, adds }: (typeof open)[number]): number => (adds.length + 1e-6) / (one.seen.cpuSeconds + 1e-3)
+    const [best, ...others] = open.filter(({ one }) => one.seen.cpuSeconds <= left).sort((a, b) => worth(b) - worth(a))
+    if (!best) return searches.filter(one => !chosen.has(one))
+    chosen.add(best.one)
+    left -= best.one.seen.cpuSeconds
+    const added = new Set(best.adds)
+    open = others.map(({ one, adds }) => ({ one, adds: adds.filter(feature => !added.has(feature)) }))
+  }
+}
