@@ -33,7 +33,7 @@ interface EvidenceOptions {
 }
 
 /** No search may take more than this share of a budget. */
-const largestShare = 0.1
+const largestShare = 0.2
 
 const tell = (text: string): boolean => process.stderr.write(`${text}\n`)
 
@@ -60,7 +60,9 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
   )
   const { observed, deferred, passed } = measured(checks, baseline, ledger, options.budget)
   const writes = options.write === true && passed
-  if (writes && options.budget !== undefined) updateLedger(file, () => ({ deferred }))
+  const isOther = (name: string): boolean => !checks.some(one => one.name === name)
+  if (writes && options.budget !== undefined)
+    updateLedger(file, now => ({ deferred: [...now.deferred.filter(isOther), ...deferred].sort() }))
   const seed = options.seed ?? randomInt(2 ** 31)
   const rows = subjects.map(subject => {
     const own = observed.filter(one => subject.isCheckedBy(one.check))
@@ -79,8 +81,7 @@ function misuseOf(
   names: readonly string[],
   { page = [], budget, mutants, seed, write }: EvidenceOptions,
 ): string | undefined {
-  if (names.length > 0 && (page.length > 0 || budget !== undefined))
-    return '--page and --budget apply to all machines: name none'
+  if (names.length > 0 && page.length > 0) return 'a page shows all machines: name none with --page'
   if (mutants === 0 || budget === 0) return '--mutants and --budget must be at least 1'
   if (seed !== undefined && mutants === undefined) return '--seed requires --mutants'
   if (write && page.length === 0 && (budget ?? mutants) === undefined)
@@ -134,7 +135,7 @@ function measured(
   const observed = all.filter(one => !deferred.includes(one))
   const seconds = Math.round(observed.reduce((sum, one) => sum + one.seen.cpuSeconds, 0))
   tell(`${observed.length - failed.length} passed, ${failed.length} failed, in ${seconds} CPU seconds`)
-  return { observed, deferred: deferred.map(one => one.check.name).sort(), passed: failed.length === 0 }
+  return { observed, deferred: deferred.map(one => one.check.name), passed: failed.length === 0 }
 }
 
 /** Tries random mutants until this many have compiled. */

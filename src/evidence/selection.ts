@@ -7,7 +7,8 @@ function featuresOf({ check: { module, model }, seen }: Observed): string[] {
   const reached = Object.entries(seen.hits).flatMap(([name, hits]) =>
     [...hits].flatMap((hit, counter) => (hit === '1' ? [`${name} ${counter}`] : [])),
   )
-  const properties = seen.verdict === 'holds' ? [...safetyOf(model), ...livenessOf(model)] : [model.name]
+  const properties =
+    seen.verdict === 'holds' ? [...safetyOf(model), ...livenessOf(model)] : seen.violated.map(() => model.name)
   const faults = ['', ...faultsOf(model.world).keys()]
   return [...reached, ...properties.flatMap(name => faults.map(fault => `${module} ${name} ${fault}`))]
 }

@@ -218,6 +218,8 @@ function actDoc(trivia: Trivia, act: Act): Doc {
       const from = act.from === undefined ? '' : ` from ${writeNumber(act.from)}`
       return [`${act.kind} `, identDoc(trivia, act.message), `${from} to ${writeNumber(act.to)}`]
     }
+    case 'forge':
+      return ['forge ', exprDoc(trivia, act.message), ` from ${writeNumber(act.from)} to ${writeNumber(act.to)}`]
     case 'fire':
       return ['fire ', timerDoc(trivia, act.timer), ` at ${writeNumber(act.at)}`]
     case 'run': {

@@ -253,6 +253,8 @@ act -> "settle" ("for" expr):? {% d => node(d, { kind: 'settle', duration: maybe
       | fault {% id %}
       | ("deliver" | "lose") Word ("from" %number):? "to" %number
         {% d => node(d, { kind: d[0][0].text, message: d[1], from: maybe(d[2], 1)?.value, to: d[4].value }) %}
+      | "forge" expr "from" %number "to" %number
+        {% d => node(d, { kind: 'forge', message: d[1], from: d[3].value, to: d[5].value }) %}
       | "fire" timerRef "at" %number {% d => node(d, { kind: 'fire', timer: d[1], at: d[3].value }) %}
       | "expect" expr {% d => node(d, { kind: 'expectThat', condition: d[1] }) %}
 fault -> "heal" {% d => node(d, { kind: 'heal' }) %}

@@ -158,6 +158,7 @@ export type Act =
       readonly from?: number
       readonly to: number
     })
+  | (TreeNode & { readonly kind: 'forge'; readonly message: Expr; readonly from: number; readonly to: number })
   | (TreeNode & { readonly kind: 'fire'; readonly timer: TimerRef; readonly at: number })
   | (TreeNode & { readonly kind: 'run'; readonly signal: Ident; readonly args: readonly Arg[]; readonly at: number })
   | (TreeNode & { readonly kind: 'expectThat'; readonly condition: Expr })

@@ -148,7 +148,8 @@ export interface TScenario {
   readonly acts: readonly TAct[]
 }
 export type TAct =
-  | Exclude<Act, { kind: 'settle' | 'fire' | 'run' | 'expectThat' | 'deliver' | 'lose' }>
+  | Exclude<Act, { kind: 'settle' | 'fire' | 'run' | 'expectThat' | 'deliver' | 'lose' | 'forge' }>
+  | (Omit<Act & { kind: 'forge' }, 'message'> & { readonly message: TExpr })
   | ({ readonly span: Span } & { readonly kind: 'settle'; readonly ms: number })
   | ({ readonly span: Span } & {
       readonly kind: 'deliver' | 'lose'

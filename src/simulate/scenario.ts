@@ -3,6 +3,7 @@ import { type Node, type NodeStep, whyCheckerOnly } from '../core/stack.ts'
 import { key, rec, type Value } from '../core/value.ts'
 import { type Environment, evaluate } from '../lang/interpret/evaluate.ts'
 import type { TAct, TExpr, TModel, TProgram, TScenario } from '../lang/typed.ts'
+import { LatestEffects } from './scenario-effects.ts'
 import { createSim, type Sim } from './sim.ts'
 import { type Watching, watchers } from './sim-monitors.ts'
 import { calmLinks, type InFlight } from './sim-net.ts'
@@ -52,6 +53,7 @@ export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
     : nodes.map(one => whyCheckerOnly(one.stack)).find(why => why !== undefined)
   if (unplayable) return failed(undefined, unplayable, [], 0)
   const monitors = watchers(model.monitors, link.machineOf)
+  const effects = new LatestEffects(scenario.acts)
   const { world } = model
   const sim = createSim({
     nodes,
@@ -59,11 +61,15 @@ export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
     world: world.views ? { kind: 'views', signals: world.views } : { kind: 'links', links: calmLinks },
     ...(world.gone && { gone: world.gone.name }),
     ...(link.record && { record: link.record }),
-    observe: (node, step: NodeStep) => monitors.step(node, step),
+    observe: (node, step: NodeStep) => {
+      monitors.step(node, step)
+      effects.add(step)
+    },
   })
   if (!(world.views && world.faults.restarts > 0)) for (const { self } of nodes) sim.start(self)
   for (const act of scenario.acts) {
-    const player = { sim, link, model, monitors, nodes }
+    if (act.kind !== 'expectThat') effects.clear()
+    const player = { sim, link, model, monitors, effects, nodes }
     const failure = play(act, player) ?? runtimeFailure(sim, monitors)
     if (failure) return failed(act, failure.why, failure.values ?? [], sim.clock.now())
   }
@@ -75,6 +81,7 @@ interface Player {
   readonly link: Link
   readonly model: TModel
   readonly monitors: Watching
+  readonly effects: LatestEffects
   readonly nodes: readonly Node[]
 }
 
@@ -115,6 +122,8 @@ function play(act: TAct, player: Player): ActFailure | undefined {
     case 'deliver':
     case 'lose':
       return deliverOrLose(act, sim)
+    case 'forge':
+      return forge(act, player)
     case 'fire': {
       const timer = named(act.timer.name, act.timer.fields, act.args, player)
       return sim.fire(act.at, act.machine, timer) ? undefined : { why: `${act.timer.name} is not armed at ${act.at}` }
@@ -138,6 +147,21 @@ function crash({ sim, monitors }: Player, node: NodeId): ActFailure | undefined 
   monitors.crash(node)
   sim.crash(node, 'now')
   return undefined
+}
+
+/** A message that no node has sent arrives now, whatever the state of the network. */
+function forge({ message, from, to }: TAct & { readonly kind: 'forge' }, player: Player): ActFailure | undefined {
+  if (!player.sim.up(to)) return { why: `node ${to} is down` }
+  try {
+    return void player.sim.deliver(
+      from,
+      to,
+      evaluate(message, environment(player, new Map()), player.model.file) as Named,
+    )
+  } catch (error) {
+    if (!(error instanceof Breach)) throw error
+    return { why: error.message }
+  }
 }
 
 /** A message in flight arrives now, or never. If there is none, `lose` takes the next one, and `deliver` waits for it. */
@@ -199,7 +223,11 @@ function environment(player: Player, seen: Map<string, string>): Environment {
     },
     healed: sim.reach.healed(),
     connected: (a, b) => sim.reach.reaches(a, b) && sim.reach.reaches(b, a),
-    monitorField: (monitor, field) => monitors.field(monitor, field),
+    monitorField: (monitor, field) => {
+      const latest = player.effects.field(monitor, field)
+      if (latest !== undefined) seen.set(`${monitor}(${field})`, key(latest))
+      return latest ?? monitors.field(monitor, field)
+    },
   }
 }
 

@@ -49,12 +49,11 @@ model RemoteFencedAcrossRings of RemoteRules {
       run Reconnect at 1
     }
   }
-  within tenures: forall m in members: m.serial <= 4
   always notWhileCalled:
     forall m in members: 1 in m.calling and m.Controller.phase == Acting implies 1 not in m.Controller.online
   sometimes reported: exists m in members: m.earlierCalls != {}
   always eventually recovers: forall m in members: m.calling == {}
-  expect holds, distinct 349_235
+  expect holds, distinct 349_611
 }
 
 /// An operator fences the satellite, which reconnects during the device call, and is then switched off. Its repeated fencing has no

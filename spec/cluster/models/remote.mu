@@ -144,8 +144,7 @@ model RemoteRestarts of RemoteRules {
     restarts
     operator Kill at satellite <= 1
   }
-  within tenures: forall m in members: m.serial <= 3
   sometimes found:
     not OnSatellite.stopped and not OnSatellite.shot and forall m in members: m.serial == 3 and m.Controller.idle
-  expect holds, distinct 125_061
+  expect holds, distinct 241_485
 }

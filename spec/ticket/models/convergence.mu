@@ -160,6 +160,8 @@ model ConvergesAfterKill of ConvergenceRules {
     size(alive) < 2
       or (1.revoked or 1.revoking) and 1.lastOwned == max(1.lastOwned, 2.lastOwned, 3.lastOwned)
       or isServed(TicketUse.inUse, { n.id for n in alive where n.id != 3 }, { n.id for n in alive where n.granted })
+  fair weak deliver, timers, restarts
+  assume within early
   expect holds, distinct 1_885_561
 }
 
@@ -170,5 +172,6 @@ model ConvergesAfterPartition of ConvergenceRules {
     operator RevokeTicket at { 1 } <= 1
     operator GrantTicket(immediate in { true }) at { 1, 2 } <= 1
   }
+  assume within early
   expect holds, distinct 3_299_286
 }

@@ -96,6 +96,7 @@ model RegistrySplits of RegistryMoves {
     exists m in first: m.Candidacy.principal
     ~> (exists n in here: n.running) or (exists n in there: n.running) or no m in first: m.Candidacy.principal
   sometimes moves: exists n in there: n.running
+  assume within early
   expect holds, distinct 758_383
 }
 

@@ -1,6 +1,7 @@
 /// Faults of the ticket protocol, most of which booth once had. The models of the registry detect them.
 
 use ticket/ticket: Ticket
+use ticket/models/latency: LeaseDelayed
 use ticket/models/registry: RegistryGrantWaits
 use ticket/models/ticket: TicketRegistryReboot, TicketRegistryDrift
 
@@ -40,4 +41,10 @@ mutant TrustsClocks of Ticket on TicketRegistryDrift {
 mutant WritesTooEarly of Ticket on RegistryGrantWaits {
   change `resetForOwner(Some(self))` to `resetForOwner(Some(self)) writeGrant(true)`
   caught by waits
+}
+
+/// The owner times its lease from the acknowledgement, as boothd does. Only a delay of that message shows it.
+mutant TimesLeaseFromAck of Ticket on LeaseDelayed {
+  change `if timesLeaseFromHeartbeat() then left(pendingLease) else config.expire` to `config.expire`
+  caught by oneOwner
 }

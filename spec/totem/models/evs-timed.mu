@@ -53,6 +53,13 @@ model Forms2Lossy of Forms2 {
   }
   expect holds, distinct 39_127
 }
+/// Any one datagram arrives twice.
+model Forms2Duplicating of Forms2 {
+  world {
+    links datagram, duplicating <= 1, delay 0s .. 0s
+  }
+  expect holds, distinct 43_473
+}
 /// A lone node is killed twice at any point of the formation, and may restart with its stored ring sequence number.
 model Forms1Killed of Forms2 {
   nodes 1
@@ -77,4 +84,15 @@ model Recovers2 of Forms2 {
 model RecoversSafe2 of Recovers2 {
   nodes { Evs { safe: true } }
   expect holds, distinct 368_168
+}
+
+/// Either member of a ring is killed at any point of a step, and may restart before or after the other has noticed.
+model Reforms2Killed of Forms2 {
+  world {
+    links fifo, delay 0s .. 0s
+    kills <= 1
+  }
+  begins formed: forall n in nodes: n.together
+  sometimes rejoined: forall n in nodes: n.up and n.together and n.stored > 5
+  expect holds, distinct 59_149
 }

@@ -18,8 +18,8 @@ const longest = 10_000
 
 /**
  * Runs a deterministic, fault-free schedule from the start of all nodes to the first state in which `begins` holds. Each step delivers
- * the oldest deliverable message or, if there is none, fires the armed timers in rotation. Returns that state, or the reason why it
- * was not reached.
+ * the oldest deliverable message or, if there is none, fires the armed timers in rotation, or else lets a tick pass without drift.
+ * Returns that state, or the reason why it was not reached.
  */
 export function runFaultFree(space: Space): Int32Array | string {
   const { begins } = space.model
@@ -47,6 +47,7 @@ function successor(space: Space, state: Int32Array, step: number, since: Map<str
   let chosen: EarlyStep | undefined
   let oldest: string | undefined
   const fired: EarlyStep[] = []
+  let tick: EarlyStep | undefined
   let actions = 0
   space.expand(state, (kind, node, arg, outcome) => {
     const action = actions++
@@ -56,6 +57,7 @@ function successor(space: Space, state: Int32Array, step: number, since: Map<str
       return { from: state, next, failed, taken: { action, kind, node, arg, next, ...(breach && { breach }) } }
     }
     if (kind === kindOf.timer) fired.push(after())
+    if (kind === kindOf.tick) tick ??= after()
     if (kind !== kindOf.deliver) return
     const letter = `${node} ${arg}`
     const age = since.get(letter) ?? step
@@ -65,5 +67,5 @@ function successor(space: Space, state: Int32Array, step: number, since: Map<str
     chosen = after()
   })
   if (oldest !== undefined) since.delete(oldest)
-  return chosen ?? fired[step % fired.length]
+  return chosen ?? fired[step % fired.length] ?? tick
 }

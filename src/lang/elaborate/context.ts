@@ -118,6 +118,8 @@ export interface Scope {
   readonly model?: ModelScope
   /** `nodes` are sets of ids in a configuration, and views in a property. */
   readonly configuring?: boolean
+  /** In an `expect` of a scenario, which can read the effects of the step before it. */
+  readonly expecting?: boolean
   /** A body that may cause effects: a handler or a routine. */
   readonly effects?: boolean
   /** Conditions get site numbers. */

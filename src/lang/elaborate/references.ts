@@ -4,6 +4,7 @@ import type { Arg, Expr, Ident } from '../tree.ts'
 import type { Slot, TExpr, TMachine, TTimer, Type } from '../typed.ts'
 import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
 import { didYouMean, failed, nameHint, report, type Scope } from './context.ts'
+import { effectMonitors, effectsExpr } from './effects.ts'
 import { exprOf, infer } from './expr.ts'
 import { fieldsHint, monitorHint, scopeHint } from './hints.ts'
 import { inFlightExpr } from './in-flight.ts'
@@ -233,6 +234,7 @@ export function callExpr(scope: Scope, expr: Extract<Expr, { kind: 'call' }>): T
     return { kind: 'connected', a, b, type: bool, span }
   }
   if (name.text === 'inFlight' && !scope.machine?.routines.has(name.text)) return inFlightExpr(scope, expr)
+  if (scope.expecting && effectMonitors.has(name.text)) return effectsExpr(scope, expr)
   if (name.text === 'oneOf' && !scope.machine?.routines.has(name.text)) {
     report(scope, 'MU059', span, '`oneOf` cannot be a part of an expression', foreignFunction(name.text))
     return failed(span)

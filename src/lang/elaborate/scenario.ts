@@ -1,7 +1,7 @@
 import type { Config, Ident, ScenarioDecl } from '../tree.ts'
 import type { TAct, TGroup, TModel, TScenario } from '../typed.ts'
 import { didYouMean, excerpt, type Module, nameHint, type Program, report, type Scope, warn } from './context.ts'
-import { exprOf } from './expr.ts'
+import { exprOf, infer } from './expr.ts'
 import { elaborateModel, modelScope } from './model.ts'
 import { recordNamed } from './names.ts'
 import { argsInOrder } from './references.ts'
@@ -42,7 +42,7 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
         return [
           {
             kind: 'expectThat',
-            condition: exprOf(inner, act.condition, bool, 'the expectation'),
+            condition: exprOf({ ...inner, expecting: true }, act.condition, bool, 'the expectation'),
             text: excerpt(module, act.condition.span),
             span: act.span,
           },
@@ -129,6 +129,13 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
             ]
           : []
       }
+      case 'forge': {
+        const message = infer(inner, act.message)
+        const receiver = { ...model, groups: model.groups.filter(one => act.to >= one.first).slice(-1) }
+        if (message.type.kind !== 'record' || !inputsOf(receiver, 'message').includes(message.type.name))
+          report(scope, 'MU049', act.message.span, `this is no message that node ${act.to} handles`)
+        return [{ ...act, message }]
+      }
       case 'split':
         refuseTwoSides(inner, act)
         return [act]
@@ -175,6 +182,7 @@ function nodesOf(act: ScenarioDecl['acts'][number]): number[] {
       return act.groups.flat()
     case 'cut':
     case 'mend':
+    case 'forge':
       return [act.from, act.to]
     case 'crash':
     case 'restart':

@@ -90,6 +90,22 @@ export const changes: readonly Scenario[] = [
     },
   },
   {
+    // Both stacks have the window of the model DrbdSplitDuringBan: the half of a pair that accepts a ban may still lose the fence race.
+    name: 'ban_lost_with_race',
+    nodes: [2],
+    async run(c) {
+      await c.up()
+      c.lab.power.latency = 10_000
+      c.isolate(c.last)
+      await c.until('the fence device is called', () => c.lab.power.busy)
+      const ban = '<rsc_location id="ban" rsc="site" node="op1" score="-INFINITY"/>'
+      await c.replace({ ...web(2), constraints: [ban] }, c.last)
+      await c.fenced(c.last)
+      await c.served(c.first)
+      return { fenced: [c.last], remark: 'the survivor lacks the acknowledged ban' }
+    },
+  },
+  {
     name: 'disk_full',
     async run(c) {
       await c.install(web(c.nodes))

@@ -1,0 +1,68 @@
+/// Single machines for scenarios that play their host and the other members. Node 1 is the one under test.
+
+use totem/types: Ring
+use totem/models/scripted: Mutes
+use cluster/attributes: Attributes
+use cluster/controller: Controller
+use cluster/executor: Executor
+use cluster/fence-history: FenceHistory, DateEvent, EventDated
+use cluster/fence-scheduler: FenceScheduler
+use cluster/fencer: Fencer
+use cluster/leases: Leases
+use cluster/messages: Announce, Announced
+use cluster/remote-executor: RemoteExecutor
+use cluster/replication: CibStore, Replicator
+use cluster/versions: Versions
+use cluster/watchdog: Watchdog, WatchdogWitness
+use cluster/models/abstract-ring: Carry
+use cluster/models/cibs: sized
+use cluster/models/settling: PromptAgents
+
+const firstRing: Ring = Ring(rep: 1, seq: 4)
+const nextRing: Ring = Ring(rep: 1, seq: 8)
+
+/// Delivers a node's own multicasts a millisecond later.
+machine Loopback {
+  on Announce(msg) { send Carry(msg) to self }
+  on Carry(msg) { emit Announced(msg, from: self) }
+  on DateEvent(event) { emit EventDated(event) }
+}
+
+stack LoneController = Loopback, Controller, Executor, PromptAgents
+model ScriptedController {
+  nodes 1 of LoneController { Controller { initial: sized(1) } }
+}
+
+stack LoneReplicator = Loopback, CibStore, Replicator
+model ScriptedReplicator {
+  nodes 1 of LoneReplicator
+}
+
+stack LoneServices = Loopback, Attributes, FenceHistory, Leases, Versions
+model ScriptedServices {
+  nodes 1 of LoneServices
+}
+
+stack LoneFencer = Fencer
+model ScriptedFencer {
+  nodes 1 of LoneFencer
+}
+
+stack LoneFenceScheduler = Loopback, FenceScheduler
+model ScriptedFenceScheduler {
+  nodes 1 of LoneFenceScheduler
+}
+
+stack LoneWatchdog = Loopback, Watchdog, WatchdogWitness
+model ScriptedWatchdog {
+  nodes 1 of LoneWatchdog { Watchdog { device: 10s } }
+  world {
+    clocks timed, tick 1s
+  }
+}
+
+stack LoneRemote = RemoteExecutor
+model ScriptedRemote {
+  nodes tested: 1 of LoneRemote
+  nodes parents: 2 of Mutes
+}

@@ -1,0 +1,30 @@
+/// Models for walks, with more faults and commands than a search can cover.
+
+use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff
+use cluster/models/abstract-ring: DaemonExited, Part, Tear, LoseToken, Mend, Unplug, Kill
+use cluster/models/cibs: monitoredByRole, promotable, sized
+use cluster/models/combined-faults: ClusterGuarantees
+use cluster/models/world: Fail, Command, OperatorRequest
+
+model ClusterStorm of ClusterGuarantees {
+  nodes members {
+    RoomPort { lagging: true, slow: true },
+    Controller { initial: monitoredByRole(promotable(sized(3), true)) },
+    Console { base: monitoredByRole(promotable(sized(3), true)) },
+    Trials { instances: 3, prompt: true }
+  }
+  world {
+    timers early <= 20
+    gone after DaemonExited
+    restarts
+    operator Kill at members <= 1
+    operator Unplug(node in { 1, 2 }) at room <= 1
+    operator Part(alone in { 1, 3 }) at room <= 1
+    operator Tear(alone in { 2 }) at room <= 1
+    operator LoseToken(node in { 1 }) at room <= 2
+    operator Mend at room
+    operator Fail at members <= 2
+    operator Command(wish in { Redefine, Cleanup, Standby, Shutdown, FenceFirst }) at members <= 3
+  }
+  monitors ActiveOnce, ChangesKept, FencedIsOff
+}

@@ -1,0 +1,49 @@
+/// A manual ticket moves from site 1 to site 2. The operator may revoke it at either site, and may grant it at any time, but not with
+/// `--immediate`. Arbitrators have no say in a manual ticket, so the models have none.
+
+use ticket/manual: ManualTicket
+use ticket/candidacy: Candidacy
+use ticket/forwarder: Forwarder
+use ticket/messages: GrantTicket, RevokeTicket, SiteReported, SiteStatus
+use ticket/models/sites: FirstGrant
+
+stack ManualSite = ManualTicket, Candidacy, Forwarder, FirstGrant
+
+/// There is no lease, so the model needs no clocks: timers fire in any order, and once even before a message has arrived.
+model ManualMoves {
+  nodes sites: 2 of ManualSite {
+    ManualTicket { sites: { 1, 2 }, retries: 0, reports: true },
+    Forwarder { retries: 0 },
+    FirstGrant { at: Some(1) }
+  }
+  world {
+    links datagram, lossy <= 1, duplicating <= 1
+    timers early <= 1
+    operator RevokeTicket at any node <= 1
+    operator SiteReported(status in { AllStopped, LeftRunning }) at { 1 }
+    operator GrantTicket(immediate in { false }) at { 2 } <= 1
+  }
+  begins granted: forall n in nodes: n.owners == { 1 } and 1.acked == { 2 }
+  always oneOwner: not (1 in 1.owners and 2 in 2.owners)
+  sometimes moves: 2 in 2.owners
+  expect holds, distinct 228_618
+}
+
+/// Either site is killed, which may lose any message to or from it.
+model ManualMovesKilled of ManualMoves {
+  world {
+    links datagram, lossy <= 0, duplicating <= 0
+    timers early <= 0
+    kills <= 1
+  }
+  expect holds, distinct 25_147
+}
+
+/// After the revoke, operators grant the ticket at both sites before either has heard of the other. boothd allows this too.
+model ManualGrantedTwice of ManualMoves {
+  world {
+    links datagram, lossy <= 0, duplicating <= 0
+    operator GrantTicket(immediate in { false }) at any node <= 2
+  }
+  expect violated oneOwner
+}
