@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { Baseline, type Observed } from '../evidence/baseline.ts'
-import { type Check, scenariosOf, searchOf, walksOf } from '../evidence/checks.ts'
+import { type Allowance, type Check, scenariosOf, searchOf, walksOf } from '../evidence/checks.ts'
 import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger } from '../evidence/ledger.ts'
 import { evidenceText, hasMarks, withEvidence } from '../evidence/markdown.ts'
 import { drawn, mutantsOfSubject, tried } from '../evidence/mutation.ts'
@@ -51,7 +51,9 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
   const file = path.relative('.', path.join(options.spec ?? specFolder(), 'evidence.json'))
   const ledger = readLedger(file)
   if (typeof ledger === 'string') return refuse(`${file}: ${ledger}`)
-  const unknown = [...Object.keys(ledger.walks), ...ledger.deferred].find(name => !modelsOf(program).has(name))
+  const unknown = [...Object.keys(ledger.walks), ...ledger.required, ...ledger.deferred].find(
+    name => !modelsOf(program).has(name),
+  )
   if (unknown !== undefined) return refuse(`${file}: there is no model ${JSON.stringify(unknown)}`)
 
   const baseline = new Baseline(program, sources, options.cache)
@@ -118,20 +120,24 @@ function measured(
 ): { readonly observed: readonly Observed[]; readonly deferred: readonly string[]; readonly passed: boolean } {
   const isLeftOut = ({ kind, name, model }: Check): boolean =>
     kind === 'search' &&
+    !ledger.required.includes(name) &&
     ((model.expect.distinct ?? 0) > maxDefaultStates || (budget === undefined && ledger.deferred.includes(name)))
   const due = checks.filter(one => !isLeftOut(one))
   const models = due.filter(one => one.kind !== 'scenario').map(one => one.model)
   const progress = announce(models, due.length - models.length)
-  const allowance = { states: 2 * maxDefaultStates, ...(budget && { cpuSeconds: budget * largestShare }) }
+  const allowanceOf = ({ name, model }: Check): Allowance => ({
+    states: 2 * Math.max(maxDefaultStates, model.expect.distinct ?? 0),
+    ...(budget && !ledger.required.includes(name) && { cpuSeconds: budget * largestShare }),
+  })
   const fails = ({ seen }: Observed): boolean => seen.unmet.length > 0 && seen.limit !== 'time'
   const all = due.map(check => {
     if (check.kind !== 'scenario') progress(check.model)
-    const one = baseline.observed(check, allowance)
+    const one = baseline.observed(check, allowanceOf(check))
     if (fails(one)) tell(`FAILED ${check.name}: ${one.seen.unmet.join('; ')}`)
     return one
   })
   const failed = all.filter(fails)
-  const deferred = budget === undefined ? [] : deferredFor(budget, all).filter(one => !fails(one))
+  const deferred = budget === undefined ? [] : deferredFor(budget, all, ledger.required).filter(one => !fails(one))
   const observed = all.filter(one => !deferred.includes(one))
   const seconds = Math.round(observed.reduce((sum, one) => sum + one.seen.cpuSeconds, 0))
   tell(`${observed.length - failed.length} passed, ${failed.length} failed, in ${seconds} CPU seconds`)

@@ -23,13 +23,15 @@ export interface Ledger {
   readonly version: 1
   /** The number of seeded walks, by model. */
   readonly walks: Readonly<Record<string, number>>
+  /** The models that a budget never leaves out. */
+  readonly required: readonly string[]
   /** The models whose search is left out for its cost. */
   readonly deferred: readonly string[]
   /** The latest draw of mutants, by subject. */
   readonly draws: Readonly<Record<string, Draw>>
 }
 
-const empty: Ledger = { version: 1, walks: {}, deferred: [], draws: {} }
+const empty: Ledger = { version: 1, walks: {}, required: [], deferred: [], draws: {} }
 
 const isRecord = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -47,6 +49,7 @@ const fields = new Map<string, readonly [wanted: string, fits: (value: unknown) 
       value => isRecord(value) && Object.values(value).every(one => Number.isSafeInteger(one) && one > 0),
     ],
   ],
+  ['required', ['a list of names of models', isMatching(P.array(P.string))]],
   ['deferred', ['a list of names of models', isMatching(P.array(P.string))]],
   ['draws', ['what --mutants has recorded', value => isRecord(value) && Object.values(value).every(isDraw)]],
 ])

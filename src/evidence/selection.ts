@@ -2,33 +2,37 @@ import type { Observed } from './baseline.ts'
 import { livenessOf, safetyOf } from './rows.ts'
 import { faultsOf } from './worlds.ts'
 
-/** What a search adds: the code that it reaches, and each property of its file under each kind of fault. */
+/** What a search adds: the code that it reaches, and each property of its file with each kind of fault and number of nodes. */
 function featuresOf({ check: { module, model }, seen }: Observed): string[] {
   const reached = Object.entries(seen.hits).flatMap(([name, hits]) =>
     [...hits].flatMap((hit, counter) => (hit === '1' ? [`${name} ${counter}`] : [])),
   )
   const properties =
     seen.verdict === 'holds' ? [...safetyOf(model), ...livenessOf(model)] : seen.violated.map(() => model.name)
-  const faults = ['', ...faultsOf(model.world).keys()]
-  return [...reached, ...properties.flatMap(name => faults.map(fault => `${module} ${name} ${fault}`))]
+  const faults = ['', ...faultsOf(model.world).keys(), ...model.world.operators.map(one => one.signal.name)]
+  const nodes = model.groups.map(one => one.count)
+  return [...reached, ...properties.flatMap(name => faults.map(fault => `${module} ${name} ${fault} ${nodes}`))]
 }
 
 /**
- * Returns the searches that do not fit into the time, beside all walks and scenarios. It keeps taking the search that adds most
- * features for each second, and when none adds any, the cheapest.
+ * Returns the searches that do not fit into the time, beside all walks, scenarios and required models. It keeps taking the search
+ * that adds most features for each second, and when none adds any, the cheapest.
  */
-export function deferredFor(cpuSeconds: number, all: readonly Observed[]): Observed[] {
+export function deferredFor(cpuSeconds: number, all: readonly Observed[], required: readonly string[]): Observed[] {
   const searches = all.filter(one => one.check.kind === 'search')
   let left = all.reduce((rest, one) => rest - (searches.includes(one) ? 0 : one.seen.cpuSeconds), cpuSeconds)
   let open = searches.filter(one => one.seen.limit !== 'time').map(one => ({ one, adds: featuresOf(one) }))
   const chosen = new Set<Observed>()
   for (;;) {
     const worth = ({ one, adds }: (typeof open)[number]): number => (adds.length + 1e-6) / (one.seen.cpuSeconds + 1e-3)
-    const [best, ...others] = open.filter(({ one }) => one.seen.cpuSeconds <= left).sort((a, b) => worth(b) - worth(a))
+    const fitting = open.filter(({ one }) => one.seen.cpuSeconds <= left).sort((a, b) => worth(b) - worth(a))
+    const best = open.find(({ one }) => required.includes(one.check.name)) ?? fitting[0]
     if (!best) return searches.filter(one => !chosen.has(one))
     chosen.add(best.one)
     left -= best.one.seen.cpuSeconds
     const added = new Set(best.adds)
-    open = others.map(({ one, adds }) => ({ one, adds: adds.filter(feature => !added.has(feature)) }))
+    open = open
+      .filter(other => other !== best)
+      .map(({ one, adds }) => ({ one, adds: adds.filter(feature => !added.has(feature)) }))
   }
 }

@@ -7,6 +7,7 @@
 ///
 /// - The handler does not give up. The real one bans an unreachable peer after its timeout, without proof of fencing (`DrbdImpatient`).
 /// - The ring does not break in the moment between the peer's answer and the acknowledgement of the ban (`DrbdSplitDuringBan`).
+///   Pacemaker has this window too, as the live scenario `ban_lost_with_race` shows.
 /// - A node of a pair does not become quorate alone after a boot, which `wait_for_all` ensures (`DrbdWithoutWaitForAll`).
 
 use totem/types: Regular

@@ -9,7 +9,10 @@ use cluster/fence-history: FenceHistory, DateEvent, EventDated
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: Announce, Announced
+use cluster/messages: Announce, Announced, ClusterRequest
+use cluster/ticket-requests: answersStopped, ticketOrder
+use cluster/nodelist: Listing, Nodelist
+use cluster/remote-nodes: RemoteNodes
 use cluster/remote-executor: RemoteExecutor
 use cluster/replication: CibStore, Replicator
 use cluster/versions: Versions
@@ -65,4 +68,30 @@ stack LoneRemote = RemoteExecutor
 model ScriptedRemote {
   nodes tested: 1 of LoneRemote
   nodes parents: 2 of Mutes
+}
+
+stack LoneNodelist = Nodelist
+model ScriptedNodelist {
+  nodes 1 of LoneNodelist { listing: Listing(dynamic: true, version: 1, ids: { 1, 2 }) }
+}
+
+stack LoneParent = RemoteNodes
+model ScriptedRemoteNodes {
+  nodes 1 of LoneParent
+}
+
+/// A ticket member's request, and what the node's control socket makes of it.
+signal TicketWritten(granted: bool, standby: bool, validFor: duration?)
+signal TicketOrdered(order: ClusterRequest, stopped: bool?)
+
+machine TicketSocket {
+  on TicketWritten(granted, standby, validFor) {
+    let order = ticketOrder("shop", granted, standby, validFor)
+    emit TicketOrdered(order, stopped: answersStopped(order, Some(true)))
+  }
+}
+
+stack LoneSocket = TicketSocket
+model ScriptedSocket {
+  nodes 1 of LoneSocket
 }

@@ -75,10 +75,12 @@ scenario "a fencing overrules an operator's unfencing, and off replaces a reboot
   expect emitted(UnfencingOverruled) == [UnfencingOverruled(3)] and 1.ordered[3].action == "off"
 }
 
+const powerOn: SwitchOn = SwitchOn(fencer: 1, node: 2, timeout: 1_000, unfencing: false)
+
 scenario "a ring of protocol 8 switches on without consent" on ScriptedFenceScheduler {
   run Regular(firstRing, { 1, 3 }) at 1
   run ProtocolAgreed(8) at 1
-  run SwitchOnWanted(SwitchOn(fencer: 1, node: 2, timeout: 1_000, unfencing: false), deserted: false) at 1
+  run SwitchOnWanted(powerOn, deserted: false) at 1
   expect emitted(SwitchOnDecided) == [SwitchOnDecided(2, allowed: true)] and emitted(Announce) == []
 }
 
@@ -136,4 +138,23 @@ scenario "a majority waits out the deadline of a lost node, which counts once" o
   expect emitted(ResetOver) == [ResetOver(3, done: true)]
   run Announced(Fenced(3, done: true, succeeded: {}), from: 1) at 1
   expect emitted(SelfFencing) == [SelfFencing({})]
+}
+
+scenario "a call of on waits for the ring's status, and is passed on to the next ring" on ScriptedFenceScheduler {
+  run Regular(firstRing, { 1, 3 }) at 1
+  run ProtocolAgreed(9) at 1
+  run SwitchOnWanted(powerOn, deserted: false) at 1
+  expect emitted(Announce) == []
+  run Serving(quorate: true) at 1
+  expect emitted(Announce) == [Announce(SwitchOnProposed(firstRing, powerOn))]
+  run Serving(quorate: true) at 1
+  expect emitted(Announce) == []
+  run Announced(SwitchOnProposed(firstRing, powerOn with { fencer: 3 }), from: 3) at 1
+  run Regular(nextRing, { 1 }) at 1
+  run ProtocolAgreed(9) at 1
+  expect emitted(Announce) == [Announce(SwitchOnsInFlight(nextRing, { powerOn with { fencer: 3 } }))]
+  run ProtocolAgreed(8) at 1
+  expect emitted(Announce) == []
+  run SwitchOnFinished(2) at 1
+  expect emitted(Announce) == []
 }

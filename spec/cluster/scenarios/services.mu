@@ -11,7 +11,7 @@ use cluster/messages: Announce, AttributesChanged, Grant, SequenceNumber, Ticket
 use cluster/revisions: Revision
 use cluster/versions: Incompatible
 use cluster/models/cibs: sized, value
-use cluster/models/scripted: ScriptedServices, firstRing, nextRing
+use cluster/models/scripted: ScriptedServices, ScriptedSocket, TicketOrdered, firstRing, nextRing
 
 fn asking(action: text): Request = Request(name: "b", action, timeout: 60_000, delay: 0, barred: {}, succeeded: {})
 
@@ -154,4 +154,14 @@ scenario "a lease that ends on its way expires at once, and the later of two rep
   expect keys(1.revoked) == { "other" }
   run StateSetAside(Revision(firstRing, 1), established: false) at 1
   expect 1.revoked == {}
+}
+
+scenario "a grant whose lease is over is a revoke, and only a plain grant reports no stop" on ScriptedSocket {
+  run TicketWritten(granted: true, standby: false, validFor: Some(1s)) at 1
+  expect emitted(TicketOrdered) == [TicketOrdered(LeaseTicket("shop", 1s, standby: false), stopped: None)]
+  run TicketWritten(granted: true, standby: false, validFor: Some(0s)) at 1
+  expect emitted(TicketOrdered)
+    == [TicketOrdered(SetTicket("shop", granted: false, standby: false), stopped: Some(true))]
+  run TicketWritten(granted: true, standby: true, validFor: None) at 1
+  expect emitted(TicketOrdered) == [TicketOrdered(SetTicket("shop", granted: true, standby: true), stopped: Some(true))]
 }
