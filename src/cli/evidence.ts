@@ -111,7 +111,7 @@ function checksOf(program: TProgram, sources: readonly Source[], { walks }: Ledg
   return [...scenariosOf(program), ...ofModels]
 }
 
-/** Runs the checks that the ledger does not defer. With a budget, it runs those too, and then chooses anew. */
+/** Runs the checks that the ledger does not defer. With a budget, it runs those too, and then chooses again. */
 function measured(
   checks: readonly Check[],
   baseline: Baseline,

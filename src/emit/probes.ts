@@ -31,7 +31,7 @@ export class Probes {
   constructor(module: TModule) {
     this.#file = module.file
     for (const fn of module.fns) this.#addFunction(fn, fn)
-    for (const machine of module.machines.filter(one => one.kind === 'machine')) {
+    for (const machine of module.machines) {
       for (const fn of machine.fns) this.#addFunction(fn, machine)
       for (const { body } of [...machine.handlers, ...machine.routines]) this.#addBlock(body, machine)
     }

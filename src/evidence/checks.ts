@@ -10,14 +10,15 @@ import type { ClosedModel } from '../explore/model/closed.ts'
 import { type Limits, noLimits, type Verdict } from '../explore/results/report.ts'
 import { defaultSearchOptions, explore } from '../explore/search/search.ts'
 import { simulating } from '../explore/search/simulate.ts'
+import { statementsIn } from '../lang/interpret/walk.ts'
 import { isLibrary } from '../lang/library.ts'
-import type { TModel, TProgram, TScenario } from '../lang/typed.ts'
+import type { TMachine, TModel, TProgram, TScenario } from '../lang/typed.ts'
 import { compileLate } from '../search/compile-late.ts'
 import { defaultMemoryLimit, memoryGuard } from '../search/drive.ts'
 import { unmetOf } from '../search/explore-models.ts'
 import { simulationRuns } from '../simulate/model/runs.ts'
 import { runScenario } from '../simulate/scenario.ts'
-import { modelsOf } from '../specs/load.ts'
+import { machinesOf, modelsOf } from '../specs/load.ts'
 import type { Hits, Instrumented } from './instrumented.ts'
 import { machinesIn } from './subjects.ts'
 
@@ -45,6 +46,8 @@ interface Result {
 
 export interface Observation extends Result {
   readonly hits: Hits
+  /** The monitors' assertions that were evaluated. */
+  readonly asserted: readonly string[]
   readonly work: number
   readonly cpuSeconds: number
 }
@@ -100,7 +103,16 @@ export function observe(check: Check, code: Instrumented, allowance: Allowance =
   const bytes = defaultMemoryLimit()
   const enough = (): false | string => cpuSeconds !== undefined && spent() > cpuSeconds && 'time'
   const result = resultOf(check, code, { ...noLimits, states, bytes, full: memoryGuard(bytes), enough })
-  return { ...result, hits: code.hits(), work: code.work, cpuSeconds: spent() }
+  return { ...result, hits: code.hits(), asserted: assertedIn(check.model, code), work: code.work, cpuSeconds: spent() }
+}
+
+function assertedIn({ monitors }: TModel, code: Instrumented): string[] {
+  const known = machinesOf(code.program)
+  return monitors.flatMap(({ name }) => {
+    const { module, handlers, routines } = known.get(name) as TMachine
+    const statements = [...handlers, ...routines].flatMap(({ body }) => [...statementsIn(body)])
+    return statements.flatMap(one => (one.kind === 'assert' && code.hasRun(module, one) ? [one.name] : []))
+  })
 }
 
 function resultOf(check: Check, code: Instrumented, limits: Limits): Result {

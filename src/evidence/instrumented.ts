@@ -6,7 +6,7 @@ import { Context } from '../emit/file.ts'
 import { type Exports, libraries, link } from '../emit/link.ts'
 import { emitModule } from '../emit/module.ts'
 import { probeLibrary, probesOf } from '../emit/probes.ts'
-import type { TMachine, TModule, TProgram } from '../lang/typed.ts'
+import type { TMachine, TModule, TProgram, TStmt } from '../lang/typed.ts'
 import { provideExterns } from '../specs/externs/machines.ts'
 import { provideServices } from '../specs/externs/services.ts'
 import { machinesOf } from '../specs/load.ts'
@@ -87,6 +87,11 @@ export class Instrumented {
 
   count(module: string, counters: readonly number[]): number {
     return counters.reduce((sum, one) => sum + (this.#counters.get(module)?.[one] ?? 0), 0)
+  }
+
+  hasRun(module: string, statement: TStmt): boolean {
+    const counter = probesOf(this.program.modules.get(module) as TModule).counterOf.get(statement)
+    return counter !== undefined && this.count(module, [counter]) > 0
   }
 
   hits(): Hits {

@@ -10,7 +10,7 @@ const columns = {
   Liveness: ({ liveness, assumedLiveness: { length: assumed } }) =>
     `${liveness.length || 'none'}${assumed > 0 ? `, and ${assumed} with assumptions` : ''}`,
   'Largest search': ({ largest: [first] }) => (first ? sizeText(first) : 'none'),
-  'No search has': row => row.omitted.join(', ') || '–',
+  'Searched without': row => row.omitted.join(', ') || '–',
   'Conditions both ways': ({ conditions, uncovered }) =>
     conditions === 0
       ? '–'
@@ -40,6 +40,7 @@ function detailsText(row: Row): string {
     counted(checks.walks, 'seeded walk'),
     counted(checks.scenarios, 'scenario'),
   ]
+  const equivalent = mutation?.equivalent ? `, not counting ${mutation.equivalent} marked as equivalent` : ''
   const items: readonly (readonly [string, string])[] = [
     ['Machines', quoted(row.machines.filter(one => one !== row.name))],
     ['Without a violation', passing.join(', ')],
@@ -51,10 +52,7 @@ function detailsText(row: Row): string {
     ['Most states', extentText(row.largest[0])],
     ['Most nodes', extentText(row.largest[1])],
     ['Faults in walks only', row.faultsInWalks.join(', ')],
-    [
-      'Mutants',
-      mutation ? `drawn with seed ${mutation.seed}, not counting ${mutation.equivalent} marked as equivalent` : '',
-    ],
+    ['Mutants', mutation ? `drawn with seed ${mutation.seed}${equivalent}` : ''],
     ['Inconclusive', row.inconclusive.map(one => `${quoted([one.model])} is ${one.verdict}`).join(', ')],
     ['Known violations', row.violations.map(one => `${quoted([one.check])} (${one.properties.join(', ')})`).join(', ')],
   ]

@@ -1,5 +1,4 @@
 import type { Condition } from '../emit/probes.ts'
-import { statementsIn } from '../lang/interpret/walk.ts'
 import { lex } from '../lang/lexer.ts'
 import type { TModel, TProperty } from '../lang/typed.ts'
 import type { Source } from '../specs/load.ts'
@@ -49,18 +48,14 @@ function activeIn({ properties }: TModel): TProperty[] {
   return properties.filter(one => one.temporal !== 'sometimes' && (one.goal ?? one.condition).kind !== 'literal')
 }
 
-/** The invariants and refinements of a model, and the assertions of its monitors. */
-export function safetyOf(model: TModel): string[] {
-  const bodies = model.monitors.flatMap(one => [...one.handlers, ...one.routines])
-  return [
-    ...activeIn(model).flatMap(one => (isLiveness(one) ? [] : [one.name])),
-    ...bodies.flatMap(({ body }) => [...statementsIn(body)].flatMap(one => (one.kind === 'assert' ? [one.name] : []))),
-    ...(model.deadlock ? ['no deadlock'] : []),
-  ]
+/** The invariants and assertions that a check has evaluated, and the refinements of a search. */
+export function safetyOf({ check: { kind, model }, seen }: Observed): string[] {
+  const checked = activeIn(model).filter(one => (kind === 'search' ? !isLiveness(one) : one.temporal === 'always'))
+  return [...checked.map(one => one.name), ...seen.asserted, ...(model.deadlock ? ['no deadlock'] : [])]
 }
 
-export function livenessOf(model: TModel): string[] {
-  return activeIn(model).flatMap(one => (isLiveness(one) ? [one.name] : []))
+export function livenessOf({ check }: Observed): string[] {
+  return activeIn(check.model).flatMap(one => (isLiveness(one) ? [one.name] : []))
 }
 
 /** Changes with the tokens of the subject's machines and functions, but not with comments, layout or models. */
@@ -87,16 +82,13 @@ export function rowOf(
   const [searches = [], walks = [], scenarios = []] = ['search', 'walks', 'scenario'].map(kind =>
     holding.filter(one => one.check.kind === kind),
   )
-  const gathered = (from: readonly Observed[], of: (model: TModel) => Iterable<string>): string[] =>
-    from.flatMap(one => [...of(one.check.model)])
-  const faultsIn = (from: readonly Observed[]): string[] => gathered(from, model => faultsOf(model.world).keys())
-  const safety = names(gathered(searches, safetyOf))
+  const faultsIn = (from: readonly Observed[]): string[] =>
+    from.flatMap(one => [...faultsOf(one.check.model.world).keys()])
+  const safety = names(searches.flatMap(safetyOf))
   const unconditional = searches.filter(one => one.seen.assumed.length === 0)
-  const liveness = names(gathered(unconditional, livenessOf))
+  const liveness = names(unconditional.flatMap(livenessOf))
   const omitted = faultKinds.filter(one => !faultsIn(searches).includes(one))
   const conditions = conditionsOf([...subject.machines, ...subject.functions], code.program)
-  const walked = (model: TModel): string[] =>
-    safetyOf({ ...model, properties: model.properties.filter(one => one.temporal === 'always') })
   return {
     name: subject.name,
     machines: names(subject.machines.map(one => one.decl.name.source ?? one.name)),
@@ -107,9 +99,9 @@ export function rowOf(
       deferred,
     },
     safety,
-    safetyInWalks: names(gathered(walks, walked), safety),
+    safetyInWalks: names(walks.flatMap(safetyOf), safety),
     liveness,
-    assumedLiveness: names(gathered(searches, livenessOf), liveness),
+    assumedLiveness: names(searches.flatMap(livenessOf), liveness),
     largest: largestOf(searches, subject),
     omitted,
     faultsInWalks: omitted.filter(one => faultsIn(walks).includes(one)),

@@ -3,12 +3,14 @@ import { livenessOf, safetyOf } from './rows.ts'
 import { faultsOf } from './worlds.ts'
 
 /** What a search adds: the code that it reaches, and each property of its file with each kind of fault and number of nodes. */
-function featuresOf({ check: { module, model }, seen }: Observed): string[] {
+function featuresOf(search: Observed): string[] {
+  const { seen } = search
+  const { module, model } = search.check
   const reached = Object.entries(seen.hits).flatMap(([name, hits]) =>
     [...hits].flatMap((hit, counter) => (hit === '1' ? [`${name} ${counter}`] : [])),
   )
   const properties =
-    seen.verdict === 'holds' ? [...safetyOf(model), ...livenessOf(model)] : seen.violated.map(() => model.name)
+    seen.verdict === 'holds' ? [...safetyOf(search), ...livenessOf(search)] : seen.violated.map(() => model.name)
   const faults = ['', ...faultsOf(model.world).keys(), ...model.world.operators.map(one => one.signal.name)]
   const nodes = model.groups.map(one => one.count)
   return [...reached, ...properties.flatMap(name => faults.map(fault => `${module} ${name} ${fault} ${nodes}`))]

@@ -13,7 +13,7 @@ export interface Subject {
   readonly isCheckedBy: (check: { readonly module: string; readonly model: TModel }) => boolean
 }
 
-/** The machines and functions of these modules play the environment, or judge the protocol. */
+/** The machines and functions of these modules play the environment, or check the protocol. */
 const harness = /(^|\/)(models|scenarios|mutants|properties)(\/|$)/
 
 const folderOf = (module: string): string => module.slice(0, Math.max(0, module.indexOf('/')))

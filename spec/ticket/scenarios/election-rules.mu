@@ -180,6 +180,13 @@ scenario "a candidate learns from each rejection that is not stale" on ScriptedR
   expect sent(VoteFor) == [vote(2, 10)] and not 1.revoked and 1.vacant and 1.lastOwned == 9
 }
 
+scenario "a candidate that only missed the heartbeats follows the owner again" on ScriptedRegistry {
+  forge beat(0, 1) from 2 to 1
+  settle for 121s
+  forge Rejected(TermStillValid, Some(2), 0, 9s) from 3 to 1
+  expect 1.phase == Follower and 1.leader == Some(2)
+}
+
 scenario "a candidate votes for itself, and yields to a later term" on ScriptedRegistry {
   run GrantTicket(immediate: true) at 1
   forge RequestVote(0, Admin) from 2 to 1

@@ -196,7 +196,7 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   const explore = await explorerOf(leader, explorable, resume)
   const results: { model: TModel; result: ModelResult }[] = []
   const checksExpectations = options.expect === true || (targets.length === 0 && !quiet)
-  const progress = targets.length === 0 ? announce(explorable.models, selection.scenarios.length) : undefined
+  const progress = targets.length === 0 && !quiet ? announce(explorable.models, selection.scenarios.length) : undefined
   for (const model of explorable.models) {
     progress?.(model)
     const found = await explore(model, {

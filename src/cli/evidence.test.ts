@@ -1,0 +1,132 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { folderWith } from '../specs/testing/folder.ts'
+import { muster } from '../testing/muster.ts'
+
+const tank = `signal Fill(amount: int)
+signal Spilt
+fn capped(level: int): int = if level > 3 then 3 else level
+fn unsigned(amount: int): int = if amount < 0 then 0 else amount
+machine Tank {
+  state { level: int = 0  fills: int = 0 }
+  on Fill(amount) {
+    level := capped(level + unsigned(amount))
+    fills := (fills + 1) mod 2
+    if level > 9 { emit Spilt }
+  }
+}
+monitor Floor { on Spilt at node { assert dry: false } }
+stack Tanks = Tank
+model Fills {
+  nodes 1 of Tanks
+  world { operator Fill(amount in { 2 }) at any node }
+  monitors Floor
+  always fits: 1.level <= 3
+  always unchecked: true
+  eventually full: 1.level == 3
+  expect holds, distinct 4
+}
+model Leaks of Fills { world { kills <= 1 } always low: 1.level < 3 expect violated low }
+`
+
+function project(files = {}) {
+  const root = folderWith({ 'spec/tank.mu': tank, ...files })
+  const run = (...args) => muster(...args, '--spec', `${root}/spec`)
+  const rows = async (...args) => JSON.parse((await run('evidence', '--json', ...args)).stdout).machines
+  const ledger = () => JSON.parse(readFileSync(`${root}/spec/evidence.json`, 'utf8'))
+  return { root, run, rows, ledger, edit: (from, to) => writeFileSync(`${root}/spec/tank.mu`, tank.replace(from, to)) }
+}
+
+describe('muster evidence', () => {
+  test('credits only what a search that holds has evaluated', async () => {
+    const [row, second] = await project().rows()
+    expect(second).toBeUndefined()
+    expect(row).toMatchObject({
+      name: 'Tank',
+      safety: ['fits'],
+      liveness: ['full'],
+      largest: [{ model: 'Fills', states: 4, nodes: 1 }],
+      omitted: expect.arrayContaining(['kills', 'loss']),
+      violations: [{ check: 'Leaks', properties: ['low'] }],
+      conditions: 3,
+      uncovered: [expect.stringMatching(/:4: always false: amount < 0/), expect.stringMatching(/:10: always false/)],
+    })
+  })
+
+  test('keeps walks and vacuous models apart', async () => {
+    const more = `use tank: Fills
+      model Wild of Fills { world { pauses <= 1 } always positive: 1.level >= 0 sometimes never: 1.level == 1 expect vacuous }`
+    const [row] = await project({ 'spec/more.mu': more, 'spec/evidence.json': '{"walks":{"Wild":3}}' }).rows()
+    expect(row).toMatchObject({
+      checks: { searches: 1, walks: 3 },
+      safetyInWalks: ['positive'],
+      faultsInWalks: ['pauses'],
+    })
+    expect(row.inconclusive).toHaveLength(1)
+  })
+
+  test('has one row for a folder, without the machines of its models', async () => {
+    const { rows } = project({
+      'spec/pump/rules.mu': 'fn half(n: int): int = if n > 1 then n div 2 else n',
+      'spec/pump/models/pump.mu': `use pump/rules: half
+        machine Driver { state { n: int = 0 } on start { if n == 0 { n := half(4) } } }
+        stack Drivers = Driver
+        model Halves { nodes 1 of Drivers always halved: 1.n == 2 }`,
+    })
+    expect(await rows()).toMatchObject([
+      { name: 'Tank' },
+      { name: 'pump', machines: [], conditions: 1, safety: ['halved'] },
+    ])
+  })
+
+  test('kills a mutant of a function by a property, and none by a count of states', async () => {
+    const { rows, ledger, edit } = project()
+    const [{ mutation }] = await rows('--mutants', '99', '--seed', '1', '--write')
+    const fateOf = place => ledger().draws.Tank.mutants.find(one => new RegExp(place).test(one.name))
+    expect(fateOf('^negate.*:3:')).toMatchObject({ fate: 'killed', by: 'Fills: fits' })
+    expect(fateOf('^drop-assign.*:9:').fate).toBe('survived')
+    expect(fateOf('^boundary.*:3:').fate).toBe('looks equivalent')
+    expect(mutation).toMatchObject({ of: ledger().draws.Tank.mutants.length, current: true })
+    edit('machine', '// A comment.\nmachine')
+    expect((await rows())[0].mutation).toEqual(mutation)
+    edit('> 9', '> 8')
+    expect((await rows())[0].mutation).toEqual({ ...mutation, current: false })
+  })
+
+  test('fails for a stale page, and writes only between its marks', async () => {
+    const { root, run, edit } = project({ 'a.md': 'Before\r\n<!-- evidence short -->\r\n<!-- end -->\r\nAfter' })
+    const page = (...more) => run('evidence', '--page', `${root}/a.md`, '--cache', `${root}/cache`, ...more)
+    expect(await page()).toMatchObject({ status: 1, stderr: expect.stringContaining('a.md is stale') })
+    expect((await page('--write')).status).toBe(0)
+    const written = readFileSync(`${root}/a.md`, 'utf8')
+    expect(written).toMatch(/^Before\r\n.*33 % of 3[^\n]*\r\n\r\n<!-- end -->\r\nAfter$/s)
+    expect((await page()).status).toBe(0)
+    edit('always fits: 1.level <= 3', '')
+    expect((await page()).status).toBe(1)
+    edit('<= 3', '<= 2')
+    expect(await page('--write')).toMatchObject({ status: 1, stderr: expect.stringContaining('FAILED Fills') })
+    expect(readFileSync(`${root}/a.md`, 'utf8')).toBe(written)
+  })
+
+  test('credits nothing to a deferred model', async () => {
+    const { rows } = project({ 'spec/evidence.json': '\uFEFF{"deferred":["Fills"]}' })
+    expect(await rows()).toMatchObject([{ safety: [], liveness: [], checks: { searches: 0, deferred: 1 } }])
+  })
+
+  test.each([
+    ['{"walks":{"Fils":1}}', 'there is no model "Fils"'],
+    ['{"walks":{"Fills":0}}', '"walks" must be'],
+    ['{"walk":{}}', 'unknown field "walk"'],
+    ['{"walks":{},}', 'position 12'],
+  ])('refuses the ledger %s', async (text, why) => {
+    const ran = await project({ 'spec/evidence.json': text }).run('evidence')
+    expect(ran).toMatchObject({ status: 4, stderr: expect.stringContaining(why) })
+  })
+})
+
+test('a bare check says what it is about to do, and its coverage has the functions', async () => {
+  const { status, stdout, stderr } = await project().run('check', '--coverage')
+  expect(stderr).toContain('checking 2 models (4 states expected, 1 of unknown size, 1 meant to be violated)')
+  expect(stdout).toMatch(/functions of \S+tank.mu +1 of 2/)
+  expect(status).toBe(0)
+})
