@@ -2,7 +2,8 @@ import type { AnyMachine } from '../../../src/core/machine.ts'
 import { tlaOf } from '../../../src/emit/tla/of-model.ts'
 import { type TlaModule, tlcConfig } from '../../../src/emit/tla/tla.ts'
 import type { Report } from '../../../src/explore/results/report.ts'
-import type { TModel, TProgram } from '../../../src/lang/typed.ts'
+import { losesWithinQueues } from '../../../src/lang/reads-state.ts'
+import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
 import { exploreModel } from '../../../src/search/explore-models.ts'
 import { type TlcRun, timeoutSeconds, tlc } from './tlc.ts'
 
@@ -34,9 +35,10 @@ export async function compareModel(
 ): Promise<Comparison | { readonly leftOut: string }> {
   const module = tlaOf(model, program, machineOf)
   if ('refused' in module) return { leftOut: `not in TLA+: ${module.refused.join(', ')}` }
-  const safe = only(model, ['always', 'sometimes'])
+  const safe = only(model, one => one.temporal === 'always' || one.temporal === 'sometimes')
   const ours = (await exploreModel(safe, program, machineOf, { maxStates: most }, [])).report
-  const whole = (await exploreModel(only(model, ['sometimes']), program, machineOf, { maxStates: most }, [])).report
+  const unchecked = only(model, one => one.temporal === 'sometimes')
+  const whole = (await exploreModel(unchecked, program, machineOf, { maxStates: most }, [])).report
   if (ours.limit !== undefined || whole.limit !== undefined) return { leftOut: `more than ${most} states` }
   const run = (invariants: readonly string[], counting = false) =>
     tlc(module.name, module.text, tlcConfig(module, invariants, counting))
@@ -77,7 +79,7 @@ async function liveness(
 ): Promise<{ readonly late?: string; readonly difference?: string }[]> {
   const results = []
   for (const [name, formula] of module.live) {
-    const alone = { ...model, properties: model.properties.filter(one => one.name === name) }
+    const alone = only(model, one => one.name === name)
     const { findings, undecided } = (await exploreModel(alone, program, machineOf, {}, [])).report
     const ours = findings.length > 0 || undecided !== undefined
     const { late, lasso = false, error } = tlc(module.name, module.text, tlcConfig(module, [formula]))
@@ -88,8 +90,13 @@ async function liveness(
   return results
 }
 
-function only(model: TModel, temporal: readonly string[]): TModel {
-  return { ...model, properties: model.properties.filter(one => temporal.includes(one.temporal)) }
+/** A property that reads `inFlight` changes where a queue loses messages, so it stays as a `sometimes`, which ends no search. */
+function only(model: TModel, isKept: (one: TProperty) => boolean): TModel {
+  const harmless = ({ goal, each: _, ...one }: TProperty): TProperty[] =>
+    [one.condition, ...(goal ? [goal] : [])]
+      .map((condition): TProperty => ({ ...one, temporal: 'sometimes', condition }))
+      .filter(made => losesWithinQueues({ ...model, properties: [made] }))
+  return { ...model, properties: model.properties.flatMap(one => (isKept(one) ? [one] : harmless(one))) }
 }
 
 /** TLC stops at the first violation, whereas Muster finishes the current level and reports all violations on it. */

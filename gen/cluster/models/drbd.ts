@@ -52,16 +52,17 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
  *
  * - The handler does not give up. The real one bans an unreachable peer after its timeout, without proof of fencing (`DrbdImpatient`).
  * - The ring does not break in the moment between the peer's answer and the acknowledgement of the ban (`DrbdSplitDuringBan`).
+ * Pacemaker has this window too, as the live scenario `ban_lost_with_race` shows.
  * - A node of a pair does not become quorate alone after a boot, which `wait_for_all` ensures (`DrbdWithoutWaitForAll`).
  */
 
 const file = 'spec/cluster/models/drbd.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** This node notices that its replication link is gone. (spec/cluster/models/drbd.mu:31) */
+/** This node notices that its replication link is gone. (spec/cluster/models/drbd.mu:32) */
 export type LinkLost = Rec & { readonly kind: 'LinkLost' }
 
-/** The primary has acknowledged a write that its peer does not have. (spec/cluster/models/drbd.mu:33) */
+/** The primary has acknowledged a write that its peer does not have. (spec/cluster/models/drbd.mu:34) */
 export type WroteAlone = Rec & { readonly kind: 'WroteAlone' }
 
 export const LinkLostShape: RecordShape = { kind: 'record', name: 'LinkLost', tag: true, fields: [] }
@@ -81,14 +82,14 @@ export const pingId: number = -1
 
 export const banId: number = -2
 
-/** The constraint that the handler adds: only this node may be promoted. (spec/cluster/models/drbd.mu:36) */
+/** The constraint that the handler adds: only this node may be promoted. (spec/cluster/models/drbd.mu:37) */
 export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
   let given3: Cluster = given2
   const rule = Attribute$({
     kind: 'Attribute',
     name: '#uname',
     test: 'Unequal',
-    than: value(itemAt(given3.cib.nodes, host, '40:17').name, null, null),
+    than: value(itemAt(given3.cib.nodes, host, '41:17').name, null, null),
     as: 'Text',
   })
   const ban2 = Location$({
@@ -103,7 +104,7 @@ export function promotedOnlyOn(given2: Cluster, host: number): Cluster {
   given3 = alter(given3, {
     cib: alter(given3.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: ban2 })) }),
   })
-  given3 = alter(given3, { source: itemAt(given3.cib.nodes, host, '53:19').name })
+  given3 = alter(given3, { source: itemAt(given3.cib.nodes, host, '54:19').name })
   return given3
 }
 
@@ -169,53 +170,53 @@ function reactOfFencePeerHandler(name: string, phase: FencePeerHandlerPhase): Re
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/drbd.mu:73 */
+/** spec/cluster/models/drbd.mu:74 */
 function onRegular(x: FencePeerHandlerWork, { members }: Regular): void {
   const { state } = x
   state.peerIsMember = x.wrote(5, size(members) === 2)
   state.peerIsFenced = x.wrote(6, false)
 }
 
-/** spec/cluster/models/drbd.mu:77 */
+/** spec/cluster/models/drbd.mu:78 */
 function onSynchronized(x: FencePeerHandlerWork, { cluster: given2 }: Synchronized): void {
   const { state } = x
   state.cluster = x.wrote(7, given2)
 }
 
-/** spec/cluster/models/drbd.mu:78 */
+/** spec/cluster/models/drbd.mu:79 */
 function onReconfigured(x: FencePeerHandlerWork, { cluster: given2 }: Reconfigured): void {
   const { state } = x
   state.cluster = x.wrote(8, given2)
 }
 
-/** spec/cluster/models/drbd.mu:79 */
+/** spec/cluster/models/drbd.mu:80 */
 function onPlanned(x: FencePeerHandlerWork, { cluster: given2 }: Planned): void {
   const { state } = x
   state.peerIsFenced = x.wrote(9, given2.cib.nodes.items.some(node => !isOnline(node) && isClean(node)))
   banLostNode(x)
 }
 
-/** spec/cluster/models/drbd.mu:83 */
+/** spec/cluster/models/drbd.mu:84 */
 function onActivated(x: FencePeerHandlerWork, { role }: Activated): void {
   const { state } = x
   state.primary = x.wrote(10, state.primary || role.promoted)
   ping(x)
 }
 
-/** spec/cluster/models/drbd.mu:87 */
+/** spec/cluster/models/drbd.mu:88 */
 function onDeactivated(x: FencePeerHandlerWork): void {
   const { state } = x
   state.primary = x.wrote(11, false)
 }
 
-/** spec/cluster/models/drbd.mu:88 */
+/** spec/cluster/models/drbd.mu:89 */
 function onLinkLost(x: FencePeerHandlerWork): void {
   const { state } = x
   state.connected = x.wrote(12, false)
   ping(x)
 }
 
-/** spec/cluster/models/drbd.mu:99 */
+/** spec/cluster/models/drbd.mu:100 */
 function onAnswer(x: FencePeerHandlerWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(13, id === pingId && done2 && state.peerIsMember)) {
@@ -234,7 +235,7 @@ function onAnswer(x: FencePeerHandlerWork, { id, done: done2 }: Answer): void {
   }
 }
 
-/** `crmadmin -S` succeeds only if the peer really answers. (spec/cluster/models/drbd.mu:94) */
+/** `crmadmin -S` succeeds only if the peer really answers. (spec/cluster/models/drbd.mu:95) */
 function ping(x: FencePeerHandlerWork): void {
   const { state } = x
   if (!x.asked(0, state.phase === 'Idle' && state.primary && !state.connected)) return // the handler is not called
@@ -242,7 +243,7 @@ function ping(x: FencePeerHandlerWork): void {
   x.emit(Ask$({ kind: 'Ask', id: pingId, order: Barrier$({ kind: 'Barrier' }) }))
 }
 
-/** spec/cluster/models/drbd.mu:111 */
+/** spec/cluster/models/drbd.mu:112 */
 function banLostNode(x: FencePeerHandlerWork): void {
   const { config, state } = x
   if (!x.asked(2, state.phase === 'Waiting' && (state.peerIsFenced || config.impatient))) return // the handler waits
@@ -250,7 +251,7 @@ function banLostNode(x: FencePeerHandlerWork): void {
   ban(x)
 }
 
-/** spec/cluster/models/drbd.mu:116 */
+/** spec/cluster/models/drbd.mu:117 */
 function ban(x: FencePeerHandlerWork): void {
   const { self, state } = x
   if (!x.asked(4, state.cluster !== null)) return // the node has no CIB yet
@@ -261,7 +262,7 @@ function ban(x: FencePeerHandlerWork): void {
       id: banId,
       order: Configure$({
         kind: 'Configure',
-        cluster: promotedOnlyOn(given2, valueAt(given2.hosts, self, '118:83')),
+        cluster: promotedOnlyOn(given2, valueAt(given2.hosts, self, '119:83')),
         changed: emptySet<string>(),
       }),
     }))
@@ -279,27 +280,27 @@ const settingsOfFencePeerHandler: Settings<FencePeerHandlerConfig> = {
 }
 
 const sitesOfFencePeerHandler: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 95, column: 10, text: 'phase == Idle and primary and not connected', reason: 'the handler is not called' },
-  /* 1 */ { kind: 'assign', file, line: 96, column: 5, text: 'become Pinging', field: 'phase' },
-  /* 2 */ { kind: 'when', file, line: 112, column: 10, text: 'phase == Waiting and (peerIsFenced or config.impatient)', reason: 'the handler waits' },
-  /* 3 */ { kind: 'assign', file, line: 113, column: 5, text: 'become BanningLostNode', field: 'phase' },
-  /* 4 */ { kind: 'when', file, line: 117, column: 10, text: 'cluster is Some(given)', reason: 'the node has no CIB yet' },
-  /* 5 */ { kind: 'assign', file, line: 74, column: 5, text: 'peerIsMember := size(members) == 2', field: 'peerIsMember' },
-  /* 6 */ { kind: 'assign', file, line: 75, column: 5, text: 'peerIsFenced := false', field: 'peerIsFenced' },
-  /* 7 */ { kind: 'assign', file, line: 77, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
-  /* 8 */ { kind: 'assign', file, line: 78, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
-  /* 9 */ { kind: 'assign', file, line: 80, column: 5, text: 'peerIsFenced := exists node in given.cib.nodes: not isOnline(node) and isClean(node)', field: 'peerIsFenced' },
-  /* 10 */ { kind: 'assign', file, line: 84, column: 5, text: 'primary := primary or role.promoted', field: 'primary' },
-  /* 11 */ { kind: 'assign', file, line: 87, column: 20, text: 'primary := false', field: 'primary' },
-  /* 12 */ { kind: 'assign', file, line: 89, column: 5, text: 'connected := false', field: 'connected' },
-  /* 13 */ { kind: 'if', file, line: 100, column: 8, text: 'id == pingId and done and peerIsMember' },
-  /* 14 */ { kind: 'assign', file, line: 101, column: 7, text: 'become BanningMember', field: 'phase' },
-  /* 15 */ { kind: 'if', file, line: 103, column: 15, text: 'id == banId and done' },
-  /* 16 */ { kind: 'assign', file, line: 104, column: 7, text: 'become Done', field: 'phase' },
-  /* 17 */ { kind: 'if', file, line: 105, column: 10, text: 'primary' },
-  /* 18 */ { kind: 'if', file, line: 106, column: 15, text: 'id < 0' },
-  /* 19 */ { kind: 'assign', file, line: 107, column: 7, text: 'become Waiting', field: 'phase' },
-  /* 20 */ { kind: 'if', file, line: 108, column: 10, text: 'id == pingId' },
+  /* 0 */ { kind: 'when', file, line: 96, column: 10, text: 'phase == Idle and primary and not connected', reason: 'the handler is not called' },
+  /* 1 */ { kind: 'assign', file, line: 97, column: 5, text: 'become Pinging', field: 'phase' },
+  /* 2 */ { kind: 'when', file, line: 113, column: 10, text: 'phase == Waiting and (peerIsFenced or config.impatient)', reason: 'the handler waits' },
+  /* 3 */ { kind: 'assign', file, line: 114, column: 5, text: 'become BanningLostNode', field: 'phase' },
+  /* 4 */ { kind: 'when', file, line: 118, column: 10, text: 'cluster is Some(given)', reason: 'the node has no CIB yet' },
+  /* 5 */ { kind: 'assign', file, line: 75, column: 5, text: 'peerIsMember := size(members) == 2', field: 'peerIsMember' },
+  /* 6 */ { kind: 'assign', file, line: 76, column: 5, text: 'peerIsFenced := false', field: 'peerIsFenced' },
+  /* 7 */ { kind: 'assign', file, line: 78, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
+  /* 8 */ { kind: 'assign', file, line: 79, column: 37, text: 'cluster := Some(given)', field: 'cluster' },
+  /* 9 */ { kind: 'assign', file, line: 81, column: 5, text: 'peerIsFenced := exists node in given.cib.nodes: not isOnline(node) and isClean(node)', field: 'peerIsFenced' },
+  /* 10 */ { kind: 'assign', file, line: 85, column: 5, text: 'primary := primary or role.promoted', field: 'primary' },
+  /* 11 */ { kind: 'assign', file, line: 88, column: 20, text: 'primary := false', field: 'primary' },
+  /* 12 */ { kind: 'assign', file, line: 90, column: 5, text: 'connected := false', field: 'connected' },
+  /* 13 */ { kind: 'if', file, line: 101, column: 8, text: 'id == pingId and done and peerIsMember' },
+  /* 14 */ { kind: 'assign', file, line: 102, column: 7, text: 'become BanningMember', field: 'phase' },
+  /* 15 */ { kind: 'if', file, line: 104, column: 15, text: 'id == banId and done' },
+  /* 16 */ { kind: 'assign', file, line: 105, column: 7, text: 'become Done', field: 'phase' },
+  /* 17 */ { kind: 'if', file, line: 106, column: 10, text: 'primary' },
+  /* 18 */ { kind: 'if', file, line: 107, column: 15, text: 'id < 0' },
+  /* 19 */ { kind: 'assign', file, line: 108, column: 7, text: 'become Waiting', field: 'phase' },
+  /* 20 */ { kind: 'if', file, line: 109, column: 10, text: 'id == pingId' },
 ]
 
 const rulesOfFencePeerHandler: Rules<FencePeerHandlerConfig, FencePeerHandlerState> = {
@@ -315,7 +316,7 @@ const rulesOfFencePeerHandler: Rules<FencePeerHandlerConfig, FencePeerHandlerSta
   draft: (before, write) => produce<FencePeerHandlerState, Open<FencePeerHandlerState>>(before, write),
 }
 
-/** spec/cluster/models/drbd.mu:60 */
+/** spec/cluster/models/drbd.mu:61 */
 export const FencePeerHandler: Machine<FencePeerHandlerConfig, FencePeerHandlerState, {
   hears: Regular | Synchronized | Reconfigured | Planned | Activated | Deactivated | LinkLost | Answer,
   emits: Ask | WroteAlone,
@@ -386,14 +387,14 @@ function reactOfNoOutdatedPrimary(name: string): Reaction<NoOutdatedPrimaryWork>
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/drbd.mu:127 */
+/** spec/cluster/models/drbd.mu:128 */
 function onWroteAlone(x: NoOutdatedPrimaryWork, node: NodeId): void {
   const { state } = x
   x.assert(0, 'current', subset(state.writers, setOf<NodeId>([node])))
   state.writers = x.wrote(1, setOf<NodeId>([node]))
 }
 
-/** spec/cluster/models/drbd.mu:131 */
+/** spec/cluster/models/drbd.mu:132 */
 function onActivatedOfNoOutdatedPrimary(x: NoOutdatedPrimaryWork, { role }: Activated, node: NodeId): void {
   const { state } = x
   x.assert(2, 'current', !role.promoted || subset(state.writers, setOf<NodeId>([node])))
@@ -406,9 +407,9 @@ const settingsOfNoOutdatedPrimary: Settings<NoOutdatedPrimaryConfig> = {
 }
 
 const sitesOfNoOutdatedPrimary: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 128, column: 21, text: 'writers subset { node }' },
-  /* 1 */ { kind: 'assign', file, line: 129, column: 5, text: 'writers := { node }', field: 'writers' },
-  /* 2 */ { kind: 'assert', file, line: 131, column: 48, text: 'not role.promoted or writers subset { node }' },
+  /* 0 */ { kind: 'assert', file, line: 129, column: 21, text: 'writers subset { node }' },
+  /* 1 */ { kind: 'assign', file, line: 130, column: 5, text: 'writers := { node }', field: 'writers' },
+  /* 2 */ { kind: 'assert', file, line: 132, column: 48, text: 'not role.promoted or writers subset { node }' },
 ]
 
 const rulesOfNoOutdatedPrimary: Rules<NoOutdatedPrimaryConfig, NoOutdatedPrimaryState> = {
@@ -422,7 +423,7 @@ const rulesOfNoOutdatedPrimary: Rules<NoOutdatedPrimaryConfig, NoOutdatedPrimary
 
 /**
  * The copies do not resynchronise in these models, so after such a write only that node's copy is current.
- * (spec/cluster/models/drbd.mu:123)
+ * (spec/cluster/models/drbd.mu:124)
  */
 export const NoOutdatedPrimary: Machine<NoOutdatedPrimaryConfig, NoOutdatedPrimaryState> = {
   kind: 'monitor',
