@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '31c9e7b07eb9086124c8b058eecf9437129e27ade343755f59453de5345aa463',
+  hash: '590bb19d221b1df6994b7b8c0403e53731032b8058877037684dc2deddbf478f',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -3982,7 +3982,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'd6e9051dd7d7fb3ea06de9d11437d052ce6dcddd5123a83b72d17515bcc469a4',
+  hash: 'a54d502f5761d86821fc608a18e69c37b8d76c81af9cea5b9132ab7068b40693',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '4d2e13331968154484527b34e91ad55a886e25c046bf0dad89b8bb80e9e7dab4',
+  hash: '057e9f664af22e2de1d267bf6447da07666bdef6701872ba525f32e31a39c1b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

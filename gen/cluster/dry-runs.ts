@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'ead40d60b8d46fdb8ddd41142a36ea769a68561c5dddde1c6b88109875455b06',
+  hash: '31fc019299a376e5dc6ee7b870c85469ac04b08def7ba8b7ff09e738c80c1b05',
   config: settings.fields,
   phases: [],
   state: rules.state,

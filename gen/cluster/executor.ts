@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '561733848ffe4d5ceda20b9df31834548df5abec459379ac9bab088d63f16c75',
+  hash: '18a2b301e932d17ba1ddd7e40724f22199a3ece9e2be68c146868afeb5b1eae6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'f29dc3fa14b64c08f9fe8a47da80b094ed0a214f38f00bed7f436cb181e058ee',
+  hash: 'd4ad7145076c88810f77b501ab421cd441f49db69c58876987a73ce3483ac77b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'e9e72ce16381f3c34f4df14a6548bec62951cec64f2b8b1add3ef2c1133d746d',
+  hash: '5520262cb0c9fb272a90b4f3453b495ee007da1f5db8f76475492a7384256df4',
   config: settings.fields,
   phases: [],
   state: rules.state,

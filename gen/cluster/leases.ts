@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'b7898d70141bb7080a43e9e0dea37808b6261c4647d6f1132aecbe553f464a00',
+  hash: 'fd314302fc602e7432db26fb423c8c718f10c7c59015f5dde2ec265e96b2c049',
   config: settings.fields,
   phases: [],
   state: rules.state,

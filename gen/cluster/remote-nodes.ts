@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'fc776601f8986dfb56cc75833f7d5392e874e27d4d77a180f4db7f6473e98538',
+  hash: '757aa377007f5e307e17d5aad6f7fb89e5b0e3003c7e3538d80d94a0a2671896',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

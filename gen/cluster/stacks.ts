@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '0e34e1bb87c0b38752c82e9fe609ba0bd2b1dbf208677c280169ef61c47891d3',
+  hash: '8310ec18fdea12c8eb9caa06ce6d5c9600b435489743e92874c65576674b1b33',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '67dbf61e6b26d435c744cd548c1c5e5a192a176ada9cea57ec3dea1d5c185fcd',
+  hash: '7bdf74d96e36ba3b768a06c77e87a5583d133f4be7b0f9cd8c07441a5f7d85d0',
   config: settings.fields,
   phases: [],
   state: rules.state,

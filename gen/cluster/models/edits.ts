@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'e63dc98adc67c83f568530fca962731ee40020d4bb8f138faa72cc83dce12ec7',
+  hash: '0760a7f639f452dce407240d46b43d8c2f50e030981e3e437dfcdf45c4be2518',
   config: settings.fields,
   phases: [],
   state: rules.state,

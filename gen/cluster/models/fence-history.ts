@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'd47999a782509e369f42b071203feca722a6d9ee413249f360c03b686597cede',
+  hash: 'ab10dcf067b4b9593f7b6b5c9eb6005ece3478e40f54a1e506d99385e24d2ddc',
   config: settings.fields,
   phases: [],
   state: rules.state,

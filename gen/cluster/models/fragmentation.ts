@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'a7e6742ab837893d43e6a18044c786953b9b048ceff6574a2d1eed77475a5e1b',
+  hash: 'f32a9ae97d07f0a6d4f0fd42ca353644b5757b6e0c395d82161b006461cddc30',
   config: settings.fields,
   phases: [],
   state: rules.state,

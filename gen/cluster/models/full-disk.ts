@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '7bbdf4b224a89f9f71351308121faa8f977a73dc71af686969f9ffd2339720ca',
+  hash: '7581794dc167867cb81bcf2537246ca0900cde9b214d36fe03b193a3337d1978',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '4204485628a042503985d222aa61bf7e59344660fa148b50894c90a3b5d4ff96',
+  hash: '5fcff5265d97064f7b4dea7dc2ea83dd7bc9a2f856923566d3946eb6009b0dd1',
   config: settings.fields,
   phases: [],
   state: rules.state,

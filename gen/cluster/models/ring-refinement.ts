@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'fd03ae75f5fbfe277c0d2c5d870958a9ecf93a01f37e7a06354b4362b1e383ee',
+  hash: '626fb9743d5946551484bfd31c1046d80d6fe0a030bf0c7ee00fb4dc604efc93',
   config: settings.fields,
   phases: [],
   state: rules.state,

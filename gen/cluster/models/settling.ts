@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '71b06fa132137e13ee2fd9af0aad111fead5a26756d82f5d59da6356773bd0f3',
+  hash: '5b43869fc3a774659f10b5a5279a304cbabbe80eea86d9d84e2ce5a218d6108f',
   config: settings.fields,
   phases: [],
   state: rules.state,

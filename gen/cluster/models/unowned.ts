@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'e2e771e45ae7dc508e4fe8b2149a1fe9aa1c124259894d7b839373d0c04361ba',
+  hash: '705560241145af4e0a27742b5a6126caac6441265c28dd1ea291d24a8f501ec7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -8,6 +8,7 @@ import { addOrdering, appendAction, taskKey } from '../../policy/actions/actions
 import type { Cause } from '../../policy/actions/causes.ts'
 import { type Bond, type End, type Work_, activeNodeOf, stopped } from '../../policy/state.ts'
 import { containerOf, markUnclean } from '../../policy/unpack/remotes.ts'
+import { textValue } from '../../policy/values.ts'
 
 /**
  * Orders the actions on remote and guest nodes after the start of the node's connection resource or before its stop, and fences
@@ -20,7 +21,7 @@ const { itemAt, replaceAt } = partialOps(file)
 /**
  * The state of a connection in this transition: it stays up (`StaysUp`), must be started first (`MustStart`), must be recovered
  * first (`MustRecover`), stops cleanly (`StopsCleanly`), or is unrecoverable (`Unrecoverable`).
- * (spec/policy/actions/remote-orderings.mu:10)
+ * (spec/policy/actions/remote-orderings.mu:11)
  */
 export type Contact = 'Holds' | 'Comes' | 'Renews' | 'Ends' | 'Breaks'
 
@@ -48,11 +49,11 @@ const Bond$Implies = setOf<Bond>(['Implies'])
 const Bond$Implied = setOf<Bond>(['Implied'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** Classifies the connection resource `r` of node `h`. (spec/policy/actions/remote-orderings.mu:18) */
+/** Classifies the connection resource `r` of node `h`. (spec/policy/actions/remote-orderings.mu:19) */
 export function connectionStateOf(work: Work_, r: number, h: number): Contact {
-  const resource = itemAt(work.resources, r, '19:18')
+  const resource = itemAt(work.resources, r, '20:18')
   const currentNode = activeNodeOf(work, r)
-  const onUncleanNode: boolean = currentNode !== null ? itemAt(work.hosts, currentNode, '22:16').unclean : false
+  const onUncleanNode: boolean = currentNode !== null ? itemAt(work.hosts, currentNode, '23:16').unclean : false
   if (resource.next === stopped || resource.place === null) {
     if (onUncleanNode) {
       return 'Breaks'
@@ -60,14 +61,15 @@ export function connectionStateOf(work: Work_, r: number, h: number): Contact {
     if (!resource.failed) {
       return 'Ends'
     }
-    const awaitsReconnect = resource.next === stopped && resource.pause > 0 && itemAt(work.hosts, h, '30:95').fenced
-    return awaitsReconnect && !itemAt(work.hosts, h, '31:39').shutdown ? 'Comes' : 'Breaks'
+    const awaitsReconnect = resource.next === stopped && resource.pause > 0 && itemAt(work.hosts, h, '31:95').fenced
+    const shutsDown = textValue(itemAt(work.hosts, h, '33:31').attributes, 'shutdown', '0') !== '0'
+    return awaitsReconnect && !shutsDown ? 'Comes' : 'Breaks'
   }
   if (currentNode === null) {
     return 'Comes'
   }
   if (currentNode !== null) {
-    if (onUncleanNode || !itemAt(work.hosts, currentNode, '35:40').online) {
+    if (onUncleanNode || !itemAt(work.hosts, currentNode, '38:40').online) {
       return 'Renews'
     }
   }
@@ -78,17 +80,17 @@ export function connectionStateOf(work: Work_, r: number, h: number): Contact {
 
 /**
  * Whether `h` is a remote node whose connection is unrecoverable.
- * (spec/policy/actions/remote-orderings.mu:41)
+ * (spec/policy/actions/remote-orderings.mu:44)
  */
 export function isUnrecoverable(work: Work_, h: number): boolean {
-  const r = itemAt(work.hosts, h, '41:64').connection
-  if (r !== null) return itemAt(work.hosts, h, '42:14').reach === 'Remote' && connectionStateOf(work, r, h) === 'Breaks'
+  const r = itemAt(work.hosts, h, '44:64').connection
+  if (r !== null) return itemAt(work.hosts, h, '45:14').reach === 'Remote' && connectionStateOf(work, r, h) === 'Breaks'
   return false
 }
 
 /**
  * Adds the orderings for all actions. A connection's fail count is cleared before the connection starts.
- * (spec/policy/actions/remote-orderings.mu:47)
+ * (spec/policy/actions/remote-orderings.mu:50)
  */
 export function orderRemoteActions(work: Work_): Work_ {
   let work2: Work_ = work
@@ -96,11 +98,11 @@ export function orderRemoteActions(work: Work_): Work_ {
     return work2
   }
   for (const a of reverse(indices(work2.actions)).items) {
-    const action = itemAt(work2.actions, a, '50:18')
+    const action = itemAt(work2.actions, a, '53:18')
     const r = action.resource
     matched: {
       if (r !== null) {
-        if (action.task === 'ClearFailures' && itemAt(work2.resources, r, '52:54').connects !== null) {
+        if (action.task === 'ClearFailures' && itemAt(work2.resources, r, '55:54').connects !== null) {
           work2 = addOrdering(
             work2,
             Done$({ kind: 'Done', action: a }),
@@ -114,7 +116,7 @@ export function orderRemoteActions(work: Work_): Work_ {
         if (!action.pseudo) {
           const h = action.host
           if (h !== null) {
-            const c = itemAt(work2.hosts, h, '59:12').connection
+            const c = itemAt(work2.hosts, h, '62:12').connection
             if (c !== null) {
               work2 = orderRemoteAction(work2, a, r, h, c)
             } else {}
@@ -133,7 +135,7 @@ export function orderRemoteActions(work: Work_): Work_ {
 
 /**
  * Adds the maintenance_update pseudo-action if the maintenance state of a remote or guest node differs from node_in_maintenance in
- * its `node_state`. (spec/policy/actions/remote-orderings.mu:68)
+ * its `node_state`. (spec/policy/actions/remote-orderings.mu:71)
  */
 export function scheduleMaintenanceUpdate(work: Work_): Work_ {
   let work2: Work_ = work
@@ -143,20 +145,20 @@ export function scheduleMaintenanceUpdate(work: Work_): Work_ {
   const a = size(work2.actions)
   work2 = appendAction(work2, null, taskKey('Maintained'), null, false)
   work2 = alter(work2, {
-    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '74:3'), { pseudo: true }), '74:3'),
+    actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '77:3'), { pseudo: true }), '77:3'),
   })
   return work2
 }
 
 /**
  * Orders action `a` of resource `r` on the remote or guest node `h`.
- * (spec/policy/actions/remote-orderings.mu:78)
+ * (spec/policy/actions/remote-orderings.mu:81)
  */
 export function orderRemoteAction(given2: Work_, a: number, r: number, h: number, connection: number): Work_ {
   let work: Work_ = given2
-  if (itemAt(given2.actions, a, '80:6').task === 'Start') {
-    for (const b of itemAt(given2.acts, r, '82:14').items) {
-      if (itemAt(given2.actions, b, '83:10').task === 'Stop' && itemAt(given2.actions, b, '83:44').host !== h) {
+  if (itemAt(given2.actions, a, '83:6').task === 'Start') {
+    for (const b of itemAt(given2.acts, r, '85:14').items) {
+      if (itemAt(given2.actions, b, '86:10').task === 'Stop' && itemAt(given2.actions, b, '86:44').host !== h) {
         work = addOrdering(
           work,
           Any$({ kind: 'Any', resource: connection, key: taskKey('Start') }),
@@ -173,7 +175,7 @@ export function orderRemoteAction(given2: Work_, a: number, r: number, h: number
 
 /**
  * Orders an action after the start of a connection or container. An unrunnable start blocks it.
- * (spec/policy/actions/remote-orderings.mu:95)
+ * (spec/policy/actions/remote-orderings.mu:98)
  */
 export function orderAfterStart(work: Work_, connection: number, a: number, orderFlags: SortedSet<Bond>): Work_ {
   return addOrdering(
@@ -184,7 +186,7 @@ export function orderAfterStart(work: Work_, connection: number, a: number, orde
   )
 }
 
-/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:104) */
+/** Orders an action before the stop of a connection. (spec/policy/actions/remote-orderings.mu:107) */
 export function orderBeforeStop(work: Work_, a: number, connection: number, orderFlags: SortedSet<Bond>): Work_ {
   return addOrdering(
     work,
@@ -196,12 +198,12 @@ export function orderBeforeStop(work: Work_, a: number, connection: number, orde
 
 /**
  * Orders an action on a remote node. A stop or migration that needs an unrecoverable connection causes fencing.
- * (spec/policy/actions/remote-orderings.mu:108)
+ * (spec/policy/actions/remote-orderings.mu:111)
  */
 export function orderOnRemoteNode(given2: Work_, a: number, h: number, connection: number): Work_ {
-  const action = itemAt(given2.actions, a, '109:16')
+  const action = itemAt(given2.actions, a, '112:16')
   const state2 = connectionStateOf(given2, connection, h)
-  const stops = itemAt(given2.resources, connection, '111:15').next === stopped
+  const stops = itemAt(given2.resources, connection, '114:15').next === stopped
   if (action.key.interval > 0) {
     return orderAfterStart(given2, connection, a, Bond$Implies)
   }
@@ -232,10 +234,10 @@ export function orderOnRemoteNode(given2: Work_, a: number, h: number, connectio
 
 /**
  * Orders probes, notifications and other actions. If a probe needs an unrecoverable connection, the resource's state cannot be
- * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:128)
+ * determined, so the node is fenced. (spec/policy/actions/remote-orderings.mu:131)
  */
 export function orderOtherAction(given2: Work_, a: number, h: number, connection: number, state2: Contact): Work_ {
-  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '130:35').task === 'Monitor'
+  const work = state2 === 'Breaks' && itemAt(given2.actions, a, '133:35').task === 'Monitor'
     ? markUnclean(given2, h, CutOffUnprobed$({ kind: 'CutOffUnprobed' }))
     : given2
   return activeNodeOf(work, connection) !== null && state2 === 'Ends'
@@ -245,18 +247,18 @@ export function orderOtherAction(given2: Work_, a: number, h: number, connection
 
 /**
  * Orders an action on a guest node relative to its connection and container.
- * (spec/policy/actions/remote-orderings.mu:140)
+ * (spec/policy/actions/remote-orderings.mu:143)
  */
 export function orderOnGuestNode(given2: Work_, a: number, connection: number, container: number): Work_ {
-  const task = itemAt(given2.actions, a, '141:14').task
-  if (itemAt(given2.actions, a, '142:6').key.interval > 0) {
+  const task = itemAt(given2.actions, a, '144:14').task
+  if (itemAt(given2.actions, a, '145:6').key.interval > 0) {
     return task === 'Monitor' ? orderAfterStart(given2, connection, a, Bond$Implies) : given2
   }
   if (task === 'Start' || task === 'Promote') {
     return orderAfterStart(orderAfterStart(given2, container, a, Bond$Implies), connection, a, emptySet<Bond>())
   }
   if (task === 'Stop' || task === 'Demote' || task === 'MigrateTo' || task === 'MigrateFrom') {
-    return itemAt(given2.resources, container, '150:15').failed
+    return itemAt(given2.resources, container, '153:15').failed
       ? given2
       : orderBeforeStop(given2, a, connection, emptySet<Bond>())
   }

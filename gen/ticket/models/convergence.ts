@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'b9805cdb1bfdf8353971d3ae9b7cd68f89fa3e2fd917c48c52d111ebdfcf3ec0',
+  hash: '66d53e121170cd528d47a9ce4bb0d9ba94c62b70cff13e04ceda13f77025d8fe',
   config: settings.fields,
   phases: [],
   state: rules.state,

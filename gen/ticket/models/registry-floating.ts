@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '83c4d57312363935d0499564aa87e382e73e22939a6821394ce6c4ff543f70a2',
+  hash: '9604f37f4a31990618e73536321b4014c158da3773a93b8ddb485fe80e3dadac',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -4,6 +4,7 @@
 use policy/actions/actions: addOrdering, taskKey, appendAction
 use policy/unpack/remotes: containerOf, markUnclean
 use policy/state: OrderingFlag, SchedulerState, activeNodeOf, stopped
+use policy/values: textValue
 
 /// The state of a connection in this transition: it stays up (`StaysUp`), must be started first (`MustStart`), must be recovered
 /// first (`MustRecover`), stops cleanly (`StopsCleanly`), or is unrecoverable (`Unrecoverable`).
@@ -28,7 +29,9 @@ fn connectionStateOf(work: SchedulerState, r: int, h: int): ConnectionState {
     // With a reconnect_interval, the state of a fenced node is unknown until the next connection attempt. `MustStart` makes its
     // actions wait for that attempt, where `Unrecoverable` would fence the node again.
     let awaitsReconnect = resource.nextRole == stopped and resource.reconnectInterval > 0 and work.nodes[h].fenced
-    return if awaitsReconnect and not work.nodes[h].shutdown then MustStart else Unrecoverable
+    // Only a requested shutdown counts: the flag `shutdown` is set for every node whose connection stops.
+    let shutsDown = textValue(work.nodes[h].attributes, "shutdown", "0") != "0"
+    return if awaitsReconnect and not shutsDown then MustStart else Unrecoverable
   }
   return match currentNode {
     None => MustStart
