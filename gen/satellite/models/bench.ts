@@ -1,0 +1,1173 @@
+// Written by `npm run gen` from spec/satellite/models/bench.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { append, emptyMap, emptySet, get, has, put, size } from '../../../src/core/ops.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { EnumShape, RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import {
+  type Report,
+  type Reported,
+  type Stance,
+  type Tell,
+  TellShape,
+  type Word,
+  WordShape,
+} from '../../satellite/messages.ts'
+import {
+  type Adopted,
+  AdoptedShape,
+  type Ahead,
+  AheadShape,
+  type Attached,
+  AttachedShape,
+  type Debt,
+  type Detached,
+  DetachedShape,
+  type Down,
+  DownShape,
+  type Hello,
+  HelloShape,
+  type Leaving,
+  LeavingShape,
+  type Linked,
+  LinkedShape,
+  type Mark,
+  MarkShape,
+  type Missed,
+  MissedShape,
+  type OlderParent,
+  OlderParentShape,
+  type Orphaned,
+  OrphanedShape,
+  type Owes,
+  OwesShape,
+  type ParentLeft,
+  ParentLeftShape,
+  type Place,
+  PlaceShape,
+  type QuorumForwarded,
+  QuorumForwardedShape,
+  type Reached,
+  ReachedShape,
+  type Relayed,
+  RelayedShape,
+  type Release,
+  ReleaseShape,
+  type Roster,
+  RosterShape,
+  type SatelliteIdTaken,
+  SatelliteIdTakenShape,
+  type SatelliteLeft,
+  SatelliteLeftShape,
+  type SatelliteLost,
+  SatelliteLostShape,
+  type SatellitesSteered,
+  SatellitesSteeredShape,
+  type Saying,
+  SayingShape,
+  type Stamp,
+  StampShape,
+  type Taken,
+  TakenShape,
+  type Unlinked,
+  UnlinkedShape,
+  type Up,
+  UpShape,
+  type Welcome,
+  WelcomeShape,
+} from '../../satellite/satellite.ts'
+import { type Activate, ActivateShape } from '../../totem/sync.ts'
+import {
+  type Deliver,
+  DeliverShape,
+  type GroupPid,
+  GroupPidShape,
+  type Multicast,
+  MulticastShape,
+  type Payload,
+  PayloadShape,
+  type Regular,
+  RegularShape,
+  type Ring,
+  type SyncDone,
+  SyncDoneShape,
+  type Transitional,
+  TransitionalShape,
+} from '../../totem/types.ts'
+import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
+
+/**
+ * One parent or one satellite, node 1, among peers that a scenario controls. The scenario gives each input and expects each output:
+ * after `settle for 100ms`, `Transcript.recent` has the signals of node 1 and the messages to each peer from that period.
+ */
+
+const file = 'spec/satellite/models/bench.mu'
+
+/**
+ * The messages of satellite/satellite, and the signals of both ends, in short.
+ * (spec/satellite/models/bench.mu:16)
+ */
+export type BenchEvent =
+  | Rec & { readonly kind: 'Greets'; readonly epoch: Place }
+  | Rec & {
+    readonly kind: 'Forwards'
+    readonly sequence: Place
+    readonly payload: Payload
+    readonly sender: NodeId
+    readonly number: number
+  }
+  | Rec & {
+    readonly kind: 'Relays'
+    readonly sequence: Place
+    readonly payload: Payload
+    readonly sender: NodeId
+    readonly id: Stamp
+  }
+  | Rec & {
+    readonly kind: 'Snapshot'
+    readonly sequence: Place
+    readonly processes: SortedMap<NodeId, SortedSet<GroupPid>>
+    readonly deliveredUpTo: number
+    readonly gap: boolean
+  }
+  | Rec & { readonly kind: 'Marks'; readonly sequence: Place }
+  | Rec & { readonly kind: 'Releases' }
+  | Rec & {
+    readonly kind: 'Outbox'
+    readonly firstEpoch: Place
+    readonly acknowledged: number
+    readonly changes: List<Saying>
+  }
+  | Rec & {
+    readonly kind: 'Welcomes'
+    readonly epoch: Place
+    readonly incarnation: number
+    readonly last: Place | null
+    readonly processes: SortedSet<GroupPid>
+  }
+  | Rec & { readonly kind: 'Submits'; readonly number: number; readonly payload: Payload }
+  | Rec & { readonly kind: 'Refuses'; readonly epoch: Place }
+  | Rec & { readonly kind: 'IsAhead'; readonly epoch: Place; readonly reached: Place }
+  | Rec & { readonly kind: 'Departs' }
+  | Rec & { readonly kind: 'Summarises'; readonly round: number }
+  | Rec & { readonly kind: 'SendsTable'; readonly satellites: number; readonly complete: boolean }
+  | Rec & { readonly kind: 'CastsBind'; readonly satellite: NodeId }
+  | Rec & { readonly kind: 'Casts'; readonly content: Word }
+  | Rec & { readonly kind: 'Delivers'; readonly payload: Payload; readonly sender: NodeId }
+  | Rec & { readonly kind: 'Answers'; readonly moving: SortedSet<NodeId>; readonly refusal: string }
+  | Rec & { readonly kind: 'About'; readonly name: string; readonly node: NodeId }
+  | Rec & { readonly kind: 'Signals'; readonly name: string }
+
+/** spec/satellite/models/bench.mu:42 */
+export type Transmit = Rec & { readonly kind: 'Transmit'; readonly event: BenchEvent }
+
+/** spec/satellite/models/bench.mu:43 */
+export type PeerReceived = Rec & { readonly kind: 'PeerReceived'; readonly event: BenchEvent }
+
+/** spec/satellite/models/bench.mu:44 */
+export type PeriodEnds = Rec & { readonly kind: 'PeriodEnds' }
+
+/**
+ * Installs a ring at the parent, and completes the synchronisation of its services.
+ * (spec/satellite/models/bench.mu:46)
+ */
+export type InstallRing = Rec & {
+  readonly kind: 'InstallRing'
+  readonly seq: number
+  readonly members: SortedSet<NodeId>
+  readonly quorate: boolean
+}
+
+/** spec/satellite/models/bench.mu:122 */
+export type Looped = Rec & { readonly kind: 'Looped'; readonly body: Payload }
+
+export const BenchEventShape: EnumShape = {
+  kind: 'enum',
+  name: 'BenchEvent',
+  cases: [
+    { name: 'Greets', fields: [{ name: 'epoch', shape: PlaceShape }] },
+    {
+      name: 'Forwards',
+      fields: [
+        { name: 'sequence', shape: PlaceShape },
+        { name: 'payload', shape: PayloadShape },
+        { name: 'sender', shape: { kind: 'node' } },
+        { name: 'number', shape: { kind: 'int' } },
+      ],
+    },
+    {
+      name: 'Relays',
+      fields: [
+        { name: 'sequence', shape: PlaceShape },
+        { name: 'payload', shape: PayloadShape },
+        { name: 'sender', shape: { kind: 'node' } },
+        { name: 'id', shape: StampShape },
+      ],
+    },
+    {
+      name: 'Snapshot',
+      fields: [
+        { name: 'sequence', shape: PlaceShape },
+        { name: 'processes', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'set', of: GroupPidShape } } },
+        { name: 'deliveredUpTo', shape: { kind: 'int' } },
+        { name: 'gap', shape: { kind: 'bool' } },
+      ],
+    },
+    { name: 'Marks', fields: [{ name: 'sequence', shape: PlaceShape }] },
+    { name: 'Releases', fields: [] },
+    {
+      name: 'Outbox',
+      fields: [
+        { name: 'firstEpoch', shape: PlaceShape },
+        { name: 'acknowledged', shape: { kind: 'int' } },
+        { name: 'changes', shape: { kind: 'list', of: SayingShape } },
+      ],
+    },
+    {
+      name: 'Welcomes',
+      fields: [
+        { name: 'epoch', shape: PlaceShape },
+        { name: 'incarnation', shape: { kind: 'int' } },
+        { name: 'last', shape: { kind: 'option', of: PlaceShape } },
+        { name: 'processes', shape: { kind: 'set', of: GroupPidShape } },
+      ],
+    },
+    { name: 'Submits', fields: [{ name: 'number', shape: { kind: 'int' } }, { name: 'payload', shape: PayloadShape }] },
+    { name: 'Refuses', fields: [{ name: 'epoch', shape: PlaceShape }] },
+    { name: 'IsAhead', fields: [{ name: 'epoch', shape: PlaceShape }, { name: 'reached', shape: PlaceShape }] },
+    { name: 'Departs', fields: [] },
+    { name: 'Summarises', fields: [{ name: 'round', shape: { kind: 'int' } }] },
+    {
+      name: 'SendsTable',
+      fields: [{ name: 'satellites', shape: { kind: 'int' } }, { name: 'complete', shape: { kind: 'bool' } }],
+    },
+    { name: 'CastsBind', fields: [{ name: 'satellite', shape: { kind: 'node' } }] },
+    { name: 'Casts', fields: [{ name: 'content', shape: WordShape }] },
+    {
+      name: 'Delivers',
+      fields: [{ name: 'payload', shape: PayloadShape }, { name: 'sender', shape: { kind: 'node' } }],
+    },
+    {
+      name: 'Answers',
+      fields: [
+        { name: 'moving', shape: { kind: 'set', of: { kind: 'node' } } },
+        { name: 'refusal', shape: { kind: 'text' } },
+      ],
+    },
+    { name: 'About', fields: [{ name: 'name', shape: { kind: 'text' } }, { name: 'node', shape: { kind: 'node' } }] },
+    { name: 'Signals', fields: [{ name: 'name', shape: { kind: 'text' } }] },
+  ],
+}
+
+export const TransmitShape: RecordShape = {
+  kind: 'record',
+  name: 'Transmit',
+  tag: true,
+  fields: [{ name: 'event', shape: BenchEventShape }],
+}
+
+export const PeerReceivedShape: RecordShape = {
+  kind: 'record',
+  name: 'PeerReceived',
+  tag: true,
+  fields: [{ name: 'event', shape: BenchEventShape }],
+}
+
+export const PeriodEndsShape: RecordShape = { kind: 'record', name: 'PeriodEnds', tag: true, fields: [] }
+
+export const InstallRingShape: RecordShape = {
+  kind: 'record',
+  name: 'InstallRing',
+  tag: true,
+  fields: [
+    { name: 'seq', shape: { kind: 'int' } },
+    { name: 'members', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'quorate', shape: { kind: 'bool' } },
+  ],
+}
+
+export const LoopedShape: RecordShape = {
+  kind: 'record',
+  name: 'Looped',
+  tag: true,
+  fields: [{ name: 'body', shape: PayloadShape }],
+}
+
+const Ring$ = maker<Ring>('rep', 'seq')
+const Place$ = maker<Place>('ring', 'index', 'part')
+const Stamp$ = maker<Stamp>('born', 'number')
+const GroupPid$ = maker<GroupPid>('group', 'pid')
+const GroupMcast$ = maker<Payload>('kind', 'group', 'pid', 'body', 'size')
+const Stance$ = maker<Stance>('quorate', 'at', 'intact', 'heard', 'keeps', 'capacity', 'parents', 'lead')
+const Report$ = maker<Report>('quorate', 'at', 'heard', 'keeps', 'known')
+const Standing$ = maker<Word>('kind', 'ring', 'report')
+const Greets$ = maker<BenchEvent>('kind', 'epoch')
+const PeerReceived$ = maker<PeerReceived>('kind', 'event')
+const Outbox$ = maker<BenchEvent>('kind', 'firstEpoch', 'acknowledged', 'changes')
+const Welcomes$ = maker<BenchEvent>('kind', 'epoch', 'incarnation', 'last', 'processes')
+const Forwards$ = maker<BenchEvent>('kind', 'sequence', 'payload', 'sender', 'number')
+const Relays$ = maker<BenchEvent>('kind', 'sequence', 'payload', 'sender', 'id')
+const Snapshot$ = maker<BenchEvent>('kind', 'sequence', 'processes', 'deliveredUpTo', 'gap')
+const Marks$ = maker<BenchEvent>('kind', 'sequence')
+const Releases$ = maker<BenchEvent>('kind')
+const Submits$ = maker<BenchEvent>('kind', 'number', 'payload')
+const Refuses$ = maker<BenchEvent>('kind', 'epoch')
+const IsAhead$ = maker<BenchEvent>('kind', 'epoch', 'reached')
+const Departs$ = maker<BenchEvent>('kind')
+const Hello$ = maker<Hello>('kind', 'bond')
+const Down$ = maker<Down>('kind', 'place', 'payload', 'from', 'number')
+const Relayed$ = maker<Relayed>('kind', 'place', 'payload', 'from', 'stamp')
+const Roster$ = maker<Roster>('kind', 'place', 'ring', 'members', 'processes', 'told', 'gap')
+const Mark$ = maker<Mark>('kind', 'place')
+const Release$ = maker<Release>('kind')
+const Debt$ = maker<Debt>('born', 'settled', 'changes')
+const Owes$ = maker<Owes>('kind', 'debt')
+const Welcome$ = maker<Welcome>('kind', 'bond', 'life', 'last', 'own')
+const Saying$ = maker<Saying>('number', 'payload')
+const Up$ = maker<Up>('kind', 'saying')
+const Taken$ = maker<Taken>('kind', 'bond')
+const Ahead$ = maker<Ahead>('kind', 'bond', 'reached')
+const Leaving$ = maker<Leaving>('kind')
+const Looped$ = maker<Looped>('kind', 'body')
+const Deliver$ = maker<Deliver>('kind', 'payload', 'from')
+const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
+const Regular$ = maker<Regular>('kind', 'ring', 'members')
+const QuorumChanged$ = maker<QuorumChanged>('kind', 'quorate', 'members', 'total', 'quorum', 'expected')
+const SyncDone$ = maker<SyncDone>('kind', 'ring')
+const period$ = maker<Named>('kind')
+const PeriodEnds$ = maker<PeriodEnds>('kind')
+const Summarises$ = maker<BenchEvent>('kind', 'round')
+const SendsTable$ = maker<BenchEvent>('kind', 'satellites', 'complete')
+const CastsBind$ = maker<BenchEvent>('kind', 'satellite')
+const Casts$ = maker<BenchEvent>('kind', 'content')
+const Delivers$ = maker<BenchEvent>('kind', 'payload', 'sender')
+const Answers$ = maker<BenchEvent>('kind', 'moving', 'refusal')
+const About$ = maker<BenchEvent>('kind', 'name', 'node')
+const Signals$ = maker<BenchEvent>('kind', 'name')
+
+/** spec/satellite/models/bench.mu:48 */
+export function ringId(seq: number): Ring {
+  return Ring$({ rep: 1, seq })
+}
+
+/** spec/satellite/models/bench.mu:49 */
+export function pos(seq: number, index: number): Place {
+  return Place$({ ring: ringId(seq), index, part: null })
+}
+
+/** The id of a message from a satellite that the first claim has adopted. (spec/satellite/models/bench.mu:51) */
+export function messageNumber(number2: number): Stamp {
+  return Stamp$({ born: pos(1, 2), number: number2 })
+}
+
+/** spec/satellite/models/bench.mu:52 */
+export function anyParent(satellites: List<NodeId>): SortedMap<NodeId, List<NodeId>> {
+  return mapOf<NodeId, List<NodeId>>(satellites.items.map(s => [s, List.of<NodeId>()] as const))
+}
+
+/** spec/satellite/models/bench.mu:53 */
+export function inGroup(group: string): SortedSet<GroupPid> {
+  return setOf<GroupPid>([GroupPid$({ group, pid: 1 })])
+}
+
+/** spec/satellite/models/bench.mu:54 */
+export function bytesTo(group: string, bytes: number): Payload {
+  return GroupMcast$({ kind: 'GroupMcast', group, pid: 1, body: '', size: bytes })
+}
+
+/** The report of parent 2 when it has just started. (spec/satellite/models/bench.mu:57) */
+export function newcomer(): Stance {
+  return Stance$({
+    quorate: true,
+    at: pos(0, 0),
+    intact: false,
+    heard: pos(0, 0),
+    keeps: setOf<NodeId>([2]),
+    capacity: 1000000,
+    parents: emptySet<NodeId>(),
+    lead: 0,
+  })
+}
+
+/** spec/satellite/models/bench.mu:69 */
+export function legacy(seq: number, at2: Place, quorate: boolean): Word {
+  return Standing$({
+    kind: 'Standing',
+    ring: ringId(seq),
+    report: Report$({ quorate, at: at2, heard: at2, keeps: emptySet<NodeId>(), known: emptyMap<NodeId, Reported>() }),
+  })
+}
+
+export interface BenchPeerConfig {
+  /** These peers accept their first `Hello`, like a satellite that has just started. */
+  readonly willing: SortedSet<NodeId>
+}
+
+export interface BenchPeerState {
+  readonly greeted: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type BenchPeerGiven = Given<BenchPeerConfig>
+type BenchPeerReading = Reading<BenchPeerConfig, BenchPeerState>
+type BenchPeerWork = Work<BenchPeerConfig, BenchPeerState>
+
+/** The state before `start`. */
+function freshOfBenchPeer(): BenchPeerState {
+  return {
+    greeted: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfBenchPeer(state: BenchPeerState): Open<BenchPeerState> {
+  return {
+    greeted: state.greeted,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfBenchPeer(name: string): Reaction<BenchPeerWork> {
+  return match<string, Reaction<BenchPeerWork>>(name)
+    .with('start', () => () => {})
+    .with('Transmit', () => (x, { body }) => onTransmit(x, body as Transmit))
+    .with('Hello', () => (x, { body }) => onHello(x, body as Hello))
+    .with('Down', () => (x, { body }) => onDown(x, body as Down))
+    .with('Relayed', () => (x, { body }) => onRelayed(x, body as Relayed))
+    .with('Roster', () => (x, { body }) => onRoster(x, body as Roster))
+    .with('Mark', () => (x, { body }) => onMark(x, body as Mark))
+    .with('Release', () => x => onRelease(x))
+    .with('Owes', () => (x, { body }) => onOwes(x, body as Owes))
+    .with('Welcome', () => (x, { body }) => onWelcome(x, body as Welcome))
+    .with('Up', () => (x, { body }) => onUp(x, body as Up))
+    .with('Taken', () => (x, { body }) => onTaken(x, body as Taken))
+    .with('Ahead', () => (x, { body }) => onAhead(x, body as Ahead))
+    .with('Leaving', () => x => onLeaving(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/bench.mu:80 */
+function onTransmit(x: BenchPeerWork, { event }: Transmit): void {
+  transmit(x, event)
+}
+
+/** spec/satellite/models/bench.mu:98 */
+function onHello(x: BenchPeerWork, { bond: epoch }: Hello): void {
+  const { config, self, state } = x
+  x.emit(PeerReceived$({ kind: 'PeerReceived', event: Greets$({ kind: 'Greets', epoch }) }))
+  if (!x.asked(0, has(config.willing, self) && !state.greeted)) return x.refuse(0) // the scenario answers
+  state.greeted = x.wrote(1, true)
+  transmit(x, Outbox$({ kind: 'Outbox', firstEpoch: epoch, acknowledged: 0, changes: List.of<Saying>() }))
+  transmit(x, Welcomes$({ kind: 'Welcomes', epoch, incarnation: 1, last: null, processes: emptySet<GroupPid>() }))
+}
+
+/** spec/satellite/models/bench.mu:105 */
+function onDown(x: BenchPeerWork, m: Down): void {
+  x.emit(PeerReceived$({
+    kind: 'PeerReceived',
+    event: Forwards$({ kind: 'Forwards', sequence: m.place, payload: m.payload, sender: m.from, number: m.number }),
+  }))
+}
+
+/** spec/satellite/models/bench.mu:106 */
+function onRelayed(x: BenchPeerWork, m: Relayed): void {
+  x.emit(PeerReceived$({
+    kind: 'PeerReceived',
+    event: Relays$({ kind: 'Relays', sequence: m.place, payload: m.payload, sender: m.from, id: m.stamp }),
+  }))
+}
+
+/** spec/satellite/models/bench.mu:107 */
+function onRoster(x: BenchPeerWork, m: Roster): void {
+  x.emit(PeerReceived$({
+    kind: 'PeerReceived',
+    event: Snapshot$({
+      kind: 'Snapshot',
+      sequence: m.place,
+      processes: m.processes,
+      deliveredUpTo: m.told,
+      gap: m.gap,
+    }),
+  }))
+}
+
+/** spec/satellite/models/bench.mu:110 */
+function onMark(x: BenchPeerWork, { place: sequence }: Mark): void {
+  x.emit(PeerReceived$({ kind: 'PeerReceived', event: Marks$({ kind: 'Marks', sequence }) }))
+}
+
+/** spec/satellite/models/bench.mu:111 */
+function onRelease(x: BenchPeerWork): void {
+  x.emit(PeerReceived$({ kind: 'PeerReceived', event: Releases$({ kind: 'Releases' }) }))
+}
+
+/** spec/satellite/models/bench.mu:112 */
+function onOwes(x: BenchPeerWork, { debt: outbox }: Owes): void {
+  x.emit(PeerReceived$({
+    kind: 'PeerReceived',
+    event: Outbox$({ kind: 'Outbox', firstEpoch: outbox.born, acknowledged: outbox.settled, changes: outbox.changes }),
+  }))
+}
+
+/** spec/satellite/models/bench.mu:115 */
+function onWelcome(x: BenchPeerWork, m: Welcome): void {
+  x.emit(PeerReceived$({
+    kind: 'PeerReceived',
+    event: Welcomes$({ kind: 'Welcomes', epoch: m.bond, incarnation: m.life, last: m.last, processes: m.own }),
+  }))
+}
+
+/** spec/satellite/models/bench.mu:116 */
+function onUp(x: BenchPeerWork, { saying: numbered }: Up): void {
+  x.emit(PeerReceived$({
+    kind: 'PeerReceived',
+    event: Submits$({ kind: 'Submits', number: numbered.number, payload: numbered.payload }),
+  }))
+}
+
+/** spec/satellite/models/bench.mu:117 */
+function onTaken(x: BenchPeerWork, { bond: epoch }: Taken): void {
+  x.emit(PeerReceived$({ kind: 'PeerReceived', event: Refuses$({ kind: 'Refuses', epoch }) }))
+}
+
+/** spec/satellite/models/bench.mu:118 */
+function onAhead(x: BenchPeerWork, { bond: epoch, reached }: Ahead): void {
+  x.emit(PeerReceived$({ kind: 'PeerReceived', event: IsAhead$({ kind: 'IsAhead', epoch, reached }) }))
+}
+
+/** spec/satellite/models/bench.mu:119 */
+function onLeaving(x: BenchPeerWork): void {
+  x.emit(PeerReceived$({ kind: 'PeerReceived', event: Departs$({ kind: 'Departs' }) }))
+}
+
+/** spec/satellite/models/bench.mu:81 */
+function transmit(x: BenchPeerWork, event: BenchEvent): void {
+  const { self } = x
+  if (event.kind === 'Greets') {
+    const { epoch } = event
+    x.send(Hello$({ kind: 'Hello', bond: epoch }), 1)
+  } else if (event.kind === 'Forwards') {
+    const { sequence, payload, sender, number: number2 } = event
+    x.send(Down$({ kind: 'Down', place: sequence, payload, from: sender, number: number2 }), 1)
+  } else if (event.kind === 'Relays') {
+    const { sequence: sequence2, payload: payload2, sender: sender2, id } = event
+    x.send(Relayed$({ kind: 'Relayed', place: sequence2, payload: payload2, from: sender2, stamp: id }), 1)
+  } else if (event.kind === 'Snapshot') {
+    const { sequence: at2, processes, deliveredUpTo: upTo, gap } = event
+    x.send(
+      Roster$({
+        kind: 'Roster',
+        place: at2,
+        ring: at2.ring,
+        members: setOf<NodeId>([self]),
+        processes,
+        told: upTo,
+        gap,
+      }),
+      1,
+    )
+  } else if (event.kind === 'Marks') {
+    const { sequence: sequence3 } = event
+    x.send(Mark$({ kind: 'Mark', place: sequence3 }), 1)
+  } else if (event.kind === 'Releases') {
+    x.send(Release$({ kind: 'Release' }), 1)
+  } else if (event.kind === 'Outbox') {
+    const { firstEpoch: epoch2, acknowledged, changes } = event
+    x.send(Owes$({ kind: 'Owes', debt: Debt$({ born: epoch2, settled: acknowledged, changes }) }), 1)
+  } else if (event.kind === 'Welcomes') {
+    const { epoch: epoch3, incarnation, last: last2, processes: processes2 } = event
+    x.send(Welcome$({ kind: 'Welcome', bond: epoch3, life: incarnation, last: last2, own: processes2 }), 1)
+  } else if (event.kind === 'Submits') {
+    const { number: number3, payload: payload3 } = event
+    x.send(Up$({ kind: 'Up', saying: Saying$({ number: number3, payload: payload3 }) }), 1)
+  } else if (event.kind === 'Refuses') {
+    const { epoch: epoch4 } = event
+    x.send(Taken$({ kind: 'Taken', bond: epoch4 }), 1)
+  } else if (event.kind === 'IsAhead') {
+    const { epoch: epoch5, reached } = event
+    x.send(Ahead$({ kind: 'Ahead', bond: epoch5, reached }), 1)
+  } else if (event.kind === 'Departs') {
+    x.send(Leaving$({ kind: 'Leaving' }), 1)
+  } else {
+    // it is no message
+  }
+}
+
+const settingsOfBenchPeer: Settings<BenchPeerConfig> = {
+  fields: [
+    { name: 'willing', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
+  ],
+  defaults: {
+    willing: () => emptySet<NodeId>(),
+  },
+  requires: [],
+}
+
+const sitesOfBenchPeer: readonly Site[] = [
+  /* 0 */ { kind: 'when', file, line: 100, column: 10, text: 'self in config.willing and not greeted', reason: 'the scenario answers' },
+  /* 1 */ { kind: 'assign', file, line: 101, column: 5, text: 'greeted := true', field: 'greeted' },
+]
+
+const rulesOfBenchPeer: Rules<BenchPeerConfig, BenchPeerState> = {
+  state: [
+    { name: 'greeted', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfBenchPeer,
+  react: reactOfBenchPeer,
+  draft: (before, write) => produce<BenchPeerState, Open<BenchPeerState>>(before, write),
+}
+
+/** spec/satellite/models/bench.mu:72 */
+export const BenchPeer: Machine<BenchPeerConfig, BenchPeerState, {
+  hears: Transmit,
+  emits: PeerReceived,
+  messages: Hello | Down | Relayed | Roster | Mark | Release | Owes | Welcome | Up | Taken | Ahead | Leaving,
+}> = {
+  kind: 'machine',
+  name: 'BenchPeer',
+  module: 'satellite/models/bench',
+  hash: '576d7d9ee41b072143ec9b8cd43450513d1d2fb5cff7da64f43500a99157a1d7',
+  config: settingsOfBenchPeer.fields,
+  phases: [],
+  state: rulesOfBenchPeer.state,
+  timers: [],
+  receives: [
+    HelloShape,
+    DownShape,
+    RelayedShape,
+    RosterShape,
+    MarkShape,
+    ReleaseShape,
+    OwesShape,
+    WelcomeShape,
+    UpShape,
+    TakenShape,
+    AheadShape,
+    LeavingShape,
+  ],
+  hears: [TransmitShape],
+  sends: [
+    HelloShape,
+    DownShape,
+    RelayedShape,
+    RosterShape,
+    MarkShape,
+    ReleaseShape,
+    OwesShape,
+    WelcomeShape,
+    UpShape,
+    TakenShape,
+    AheadShape,
+    LeavingShape,
+  ],
+  emits: [PeerReceivedShape],
+  sites: sitesOfBenchPeer,
+  rules: rulesOfBenchPeer,
+  configure: (self, given) => configure(settingsOfBenchPeer, self, given),
+  initial: (context, kept) => firstState(rulesOfBenchPeer, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfBenchPeer, context, state, input, watch),
+  quick: quickStep(rulesOfBenchPeer, copyOfBenchPeer),
+}
+
+export interface BenchRingConfig {}
+
+export interface BenchRingState {
+  readonly armed: SortedSet<Named>
+}
+
+type BenchRingGiven = Given<BenchRingConfig>
+type BenchRingReading = Reading<BenchRingConfig, BenchRingState>
+type BenchRingWork = Work<BenchRingConfig, BenchRingState>
+
+/** The state before `start`. */
+function freshOfBenchRing(): BenchRingState {
+  return {
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfBenchRing(state: BenchRingState): Open<BenchRingState> {
+  return {
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfBenchRing(name: string): Reaction<BenchRingWork> {
+  return match<string, Reaction<BenchRingWork>>(name)
+    .with('start', () => x => onStart(x))
+    .with('InstallRing', () => (x, { body }) => onInstallRing(x, body as InstallRing))
+    .with('Multicast', () => (x, { body }) => onMulticast(x, body as Multicast))
+    .with('Looped', () => (x, { body }) => onLooped(x, body as Looped))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/bench.mu:126 */
+function onStart(x: BenchRingWork): void {
+  const { self } = x
+  install(x, 1, setOf<NodeId>([self]), true)
+}
+
+/** spec/satellite/models/bench.mu:127 */
+function onInstallRing(x: BenchRingWork, { seq, members, quorate }: InstallRing): void {
+  install(x, seq, members, quorate)
+}
+
+/** spec/satellite/models/bench.mu:134 */
+function onMulticast(x: BenchRingWork, { payload }: Multicast): void {
+  const { self } = x
+  x.send(Looped$({ kind: 'Looped', body: payload }), self)
+}
+
+/** spec/satellite/models/bench.mu:135 */
+function onLooped(x: BenchRingWork, { body: body2 }: Looped): void {
+  const { self } = x
+  x.emit(Deliver$({ kind: 'Deliver', payload: body2, from: self }))
+}
+
+/** spec/satellite/models/bench.mu:128 */
+function install(x: BenchRingWork, seq: number, members: SortedSet<NodeId>, quorate: boolean): void {
+  const { self } = x
+  x.emit(Transitional$({ kind: 'Transitional', ring: ringId(seq), members: setOf<NodeId>([self]) }))
+  x.emit(Regular$({ kind: 'Regular', ring: ringId(seq), members }))
+  x.emit(QuorumChanged$({ kind: 'QuorumChanged', quorate, members, total: 1, quorum: 1, expected: 1 }))
+  x.emit(SyncDone$({ kind: 'SyncDone', ring: ringId(seq) }))
+}
+
+const settingsOfBenchRing: Settings<BenchRingConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfBenchRing: readonly Site[] = []
+
+const rulesOfBenchRing: Rules<BenchRingConfig, BenchRingState> = {
+  state: [],
+  fresh: freshOfBenchRing,
+  react: reactOfBenchRing,
+  draft: (before, write) => produce<BenchRingState, Open<BenchRingState>>(before, write),
+}
+
+/**
+ * The ring below the parent. It begins with the parent alone and quorate, and delivers the parent's own multicasts to it.
+ * (spec/satellite/models/bench.mu:125)
+ */
+export const BenchRing: Machine<BenchRingConfig, BenchRingState, {
+  hears: InstallRing | Multicast,
+  emits: Transitional | Regular | QuorumChanged | SyncDone | Deliver,
+  messages: Looped,
+}> = {
+  kind: 'machine',
+  name: 'BenchRing',
+  module: 'satellite/models/bench',
+  hash: 'd586904c2ce14e0ac947d5e90c57d033dff954c84291757268247108517e12a6',
+  config: settingsOfBenchRing.fields,
+  phases: [],
+  state: rulesOfBenchRing.state,
+  timers: [],
+  receives: [LoopedShape],
+  hears: [InstallRingShape, MulticastShape],
+  sends: [LoopedShape],
+  emits: [TransitionalShape, RegularShape, QuorumChangedShape, SyncDoneShape, DeliverShape],
+  sites: sitesOfBenchRing,
+  rules: rulesOfBenchRing,
+  configure: (self, given) => configure(settingsOfBenchRing, self, given),
+  initial: (context, kept) => firstState(rulesOfBenchRing, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfBenchRing, context, state, input, watch),
+  quick: quickStep(rulesOfBenchRing, copyOfBenchRing),
+}
+
+export interface BenchClockConfig {}
+
+export interface BenchClockState {
+  readonly armed: SortedSet<Named>
+}
+
+type BenchClockGiven = Given<BenchClockConfig>
+type BenchClockReading = Reading<BenchClockConfig, BenchClockState>
+type BenchClockWork = Work<BenchClockConfig, BenchClockState>
+
+const period: Named = period$({ kind: 'period' })
+
+/** The state before `start`. */
+function freshOfBenchClock(): BenchClockState {
+  return {
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfBenchClock(state: BenchClockState): Open<BenchClockState> {
+  return {
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfBenchClock(name: string): Reaction<BenchClockWork> {
+  return match<string, Reaction<BenchClockWork>>(name)
+    .with('start', () => x => onStartOfBenchClock(x))
+    .with('period', () => x => onPeriod(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/bench.mu:140 */
+function onStartOfBenchClock(x: BenchClockWork): void {
+  x.arm(period, 99)
+}
+
+/** spec/satellite/models/bench.mu:141 */
+function onPeriod(x: BenchClockWork): void {
+  x.emit(PeriodEnds$({ kind: 'PeriodEnds' }))
+  x.arm(period, 100)
+}
+
+const settingsOfBenchClock: Settings<BenchClockConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfBenchClock: readonly Site[] = []
+
+const rulesOfBenchClock: Rules<BenchClockConfig, BenchClockState> = {
+  state: [],
+  fresh: freshOfBenchClock,
+  react: reactOfBenchClock,
+  draft: (before, write) => produce<BenchClockState, Open<BenchClockState>>(before, write),
+}
+
+/** spec/satellite/models/bench.mu:138 */
+export const BenchClock: Machine<BenchClockConfig, BenchClockState, {
+  hears: never,
+  emits: PeriodEnds,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'BenchClock',
+  module: 'satellite/models/bench',
+  hash: '0435fff2838f5e1d9f957d73686372722ce7a4860a82276e05dd74be5c962092',
+  config: settingsOfBenchClock.fields,
+  phases: [],
+  state: rulesOfBenchClock.state,
+  timers: [{ kind: 'record', name: 'period', tag: true, fields: [] }],
+  receives: [],
+  hears: [],
+  sends: [],
+  emits: [PeriodEndsShape],
+  sites: sitesOfBenchClock,
+  rules: rulesOfBenchClock,
+  configure: (self, given) => configure(settingsOfBenchClock, self, given),
+  initial: (context, kept) => firstState(rulesOfBenchClock, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfBenchClock, context, state, input, watch),
+  quick: quickStep(rulesOfBenchClock, copyOfBenchClock),
+}
+
+export interface TranscriptConfig {}
+
+export interface TranscriptState {
+  readonly current: SortedMap<NodeId, List<BenchEvent>>
+  readonly isSatellite: boolean
+  readonly recent: SortedMap<NodeId, List<BenchEvent>>
+  readonly armed: SortedSet<Named>
+}
+
+type TranscriptGiven = Given<TranscriptConfig>
+type TranscriptReading = Reading<TranscriptConfig, TranscriptState>
+type TranscriptWork = Work<TranscriptConfig, TranscriptState>
+
+/** The state before `start`. */
+function freshOfTranscript(): TranscriptState {
+  return {
+    current: emptyMap<NodeId, List<BenchEvent>>(),
+    isSatellite: false,
+    recent: emptyMap<NodeId, List<BenchEvent>>(),
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfTranscript(state: TranscriptState): Open<TranscriptState> {
+  return {
+    current: state.current,
+    isSatellite: state.isSatellite,
+    recent: state.recent,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfTranscript(name: string): Reaction<TranscriptWork> {
+  return match<string, Reaction<TranscriptWork>>(name)
+    .with('start', () => () => {})
+    .with('PeriodEnds', () => (x, { at }) => onPeriodEnds(x, at))
+    .with('PeerReceived', () => (x, { body, at }) => onPeerReceived(x, body as PeerReceived, at))
+    .with('Tell', () => (x, { body, at }) => onTell(x, body as Tell, at))
+    .with('Deliver', () => (x, { body, at }) => onDeliver(x, body as Deliver, at))
+    .with('SatellitesSteered', () => (x, { body, at }) => onSatellitesSteered(x, body as SatellitesSteered, at))
+    .with('Adopted', () => (x, { body, at }) => onAdopted(x, body as Adopted, at))
+    .with('Orphaned', () => (x, { body, at }) => onOrphaned(x, body as Orphaned, at))
+    .with('SatelliteLost', () => (x, { body, at }) => onSatelliteLost(x, body as SatelliteLost, at))
+    .with('SatelliteLeft', () => (x, { body, at }) => onSatelliteLeft(x, body as SatelliteLeft, at))
+    .with('Linked', () => (x, { body, at }) => onLinked(x, body as Linked, at))
+    .with('Unlinked', () => (x, { body, at }) => onUnlinked(x, body as Unlinked, at))
+    .with('SatelliteIdTaken', () => (x, { body, at }) => onSatelliteIdTaken(x, body as SatelliteIdTaken, at))
+    .with('OlderParent', () => (x, { body, at }) => onOlderParent(x, body as OlderParent, at))
+    .with('Attached', () => (x, { body, at }) => onAttached(x, body as Attached, at))
+    .with('Detached', () => (x, { at }) => onDetached(x, at))
+    .with('QuorumForwarded', () => (x, { body, at }) => onQuorumForwarded(x, body as QuorumForwarded, at))
+    .with('Reached', () => (x, { at }) => onReached(x, at))
+    .with('Missed', () => (x, { at }) => onMissed(x, at))
+    .with('ParentLeft', () => (x, { at }) => onParentLeft(x, at))
+    .with('Transitional', () => (x, { at }) => onTransitional(x, at))
+    .with('Regular', () => (x, { at }) => onRegular(x, at))
+    .with('Activate', () => (x, { body, at }) => onActivate(x, body as Activate, at))
+    .with('SyncDone', () => (x, { at }) => onSyncDone(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/satellite/models/bench.mu:156 */
+function onPeriodEnds(x: TranscriptWork, node: NodeId): void {
+  const { state } = x
+  state.recent = x.wrote(2, state.current)
+  state.current = x.wrote(3, emptyMap<NodeId, List<BenchEvent>>())
+}
+
+/** spec/satellite/models/bench.mu:160 */
+function onPeerReceived(x: TranscriptWork, { event }: PeerReceived, node: NodeId): void {
+  note(x, node, event)
+}
+
+/** spec/satellite/models/bench.mu:161 */
+function onTell(x: TranscriptWork, { word: content }: Tell, node: NodeId): void {
+  if (content.kind === 'Brings') {
+    const { round: round2 } = content
+    note(x, node, Summarises$({ kind: 'Summarises', round: round2 }))
+  } else if (content.kind === 'Knows') {
+    const { part: table, complete } = content
+    note(x, node, SendsTable$({ kind: 'SendsTable', satellites: size(table.known), complete }))
+  } else if (content.kind === 'Binds') {
+    const { satellite } = content
+    note(x, node, CastsBind$({ kind: 'CastsBind', satellite }))
+  } else {
+    note(x, node, Casts$({ kind: 'Casts', content }))
+  }
+}
+
+/** spec/satellite/models/bench.mu:169 */
+function onDeliver(x: TranscriptWork, { payload, from: from2 }: Deliver, node: NodeId): void {
+  if (x.asked(4, !(payload.kind === 'GroupMcast' && payload.group === 'muster-satellites'))) {
+    note(x, node, Delivers$({ kind: 'Delivers', payload, sender: from2 }))
+  }
+}
+
+/** spec/satellite/models/bench.mu:174 */
+function onSatellitesSteered(x: TranscriptWork, { moving, refusal }: SatellitesSteered, node: NodeId): void {
+  note(x, node, Answers$({ kind: 'Answers', moving, refusal: refusal ?? '' }))
+}
+
+/** spec/satellite/models/bench.mu:175 */
+function onAdopted(x: TranscriptWork, { satellite }: Adopted, node: NodeId): void {
+  note(x, node, About$({ kind: 'About', name: 'adopted', node: satellite }))
+}
+
+/** spec/satellite/models/bench.mu:176 */
+function onOrphaned(x: TranscriptWork, { satellite }: Orphaned, node: NodeId): void {
+  note(x, node, About$({ kind: 'About', name: 'orphaned', node: satellite }))
+}
+
+/** spec/satellite/models/bench.mu:177 */
+function onSatelliteLost(x: TranscriptWork, { satellite }: SatelliteLost, node: NodeId): void {
+  note(x, node, About$({ kind: 'About', name: 'lost', node: satellite }))
+}
+
+/** spec/satellite/models/bench.mu:178 */
+function onSatelliteLeft(x: TranscriptWork, { satellite }: SatelliteLeft, node: NodeId): void {
+  note(x, node, About$({ kind: 'About', name: 'left', node: satellite }))
+}
+
+/** spec/satellite/models/bench.mu:179 */
+function onLinked(x: TranscriptWork, { satellite }: Linked, node: NodeId): void {
+  note(x, node, About$({ kind: 'About', name: 'linked', node: satellite }))
+}
+
+/** spec/satellite/models/bench.mu:180 */
+function onUnlinked(x: TranscriptWork, { satellite }: Unlinked, node: NodeId): void {
+  note(x, node, About$({ kind: 'About', name: 'unlinked', node: satellite }))
+}
+
+/** spec/satellite/models/bench.mu:181 */
+function onSatelliteIdTaken(x: TranscriptWork, { satellite }: SatelliteIdTaken, node: NodeId): void {
+  note(x, node, About$({ kind: 'About', name: 'id taken', node: satellite }))
+}
+
+/** spec/satellite/models/bench.mu:182 */
+function onOlderParent(x: TranscriptWork, { node: older }: OlderParent, node: NodeId): void {
+  note(x, node, About$({ kind: 'About', name: 'older', node: older }))
+}
+
+/** spec/satellite/models/bench.mu:183 */
+function onAttached(x: TranscriptWork, { parent }: Attached, node: NodeId): void {
+  const { state } = x
+  state.isSatellite = x.wrote(5, true)
+  note(x, node, About$({ kind: 'About', name: 'attached', node: parent }))
+}
+
+/** spec/satellite/models/bench.mu:187 */
+function onDetached(x: TranscriptWork, node: NodeId): void {
+  note(x, node, Signals$({ kind: 'Signals', name: 'detached' }))
+}
+
+/** spec/satellite/models/bench.mu:188 */
+function onQuorumForwarded(x: TranscriptWork, { verdict }: QuorumForwarded, node: NodeId): void {
+  note(x, node, Signals$({ kind: 'Signals', name: verdict.quorate ? 'quorate' : 'inquorate' }))
+}
+
+/** spec/satellite/models/bench.mu:191 */
+function onReached(x: TranscriptWork, node: NodeId): void {
+  note(x, node, Signals$({ kind: 'Signals', name: 'reached' }))
+}
+
+/** spec/satellite/models/bench.mu:192 */
+function onMissed(x: TranscriptWork, node: NodeId): void {
+  note(x, node, Signals$({ kind: 'Signals', name: 'missed' }))
+}
+
+/** spec/satellite/models/bench.mu:193 */
+function onParentLeft(x: TranscriptWork, node: NodeId): void {
+  note(x, node, Signals$({ kind: 'Signals', name: 'left' }))
+}
+
+/** spec/satellite/models/bench.mu:198 */
+function onTransitional(x: TranscriptWork, node: NodeId): void {
+  presents(x, node, 'transitional')
+}
+
+/** spec/satellite/models/bench.mu:199 */
+function onRegular(x: TranscriptWork, node: NodeId): void {
+  presents(x, node, 'regular')
+}
+
+/** spec/satellite/models/bench.mu:200 */
+function onActivate(x: TranscriptWork, { service }: Activate, node: NodeId): void {
+  presents(x, node, service === 2 ? 'groups' : 'other')
+}
+
+/** spec/satellite/models/bench.mu:201 */
+function onSyncDone(x: TranscriptWork, node: NodeId): void {
+  presents(x, node, 'synchronised')
+}
+
+/** spec/satellite/models/bench.mu:153 */
+function note(x: TranscriptWork, node: NodeId, event: BenchEvent): void {
+  const { state } = x
+  state.current = x.wrote(0, put(state.current, node, append(get(state.current, node) ?? List.of<BenchEvent>(), event)))
+}
+
+/**
+ * These signals present a snapshot to a satellite's CPG service. At a parent they are inputs.
+ * (spec/satellite/models/bench.mu:195)
+ */
+function presents(x: TranscriptWork, node: NodeId, name2: string): void {
+  const { state } = x
+  if (x.asked(1, state.isSatellite)) {
+    note(x, node, Signals$({ kind: 'Signals', name: name2 }))
+  }
+}
+
+const settingsOfTranscript: Settings<TranscriptConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfTranscript: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 154, column: 5, text: 'current[node] := append(get(current, node) ?? [], event)', field: 'current' },
+  /* 1 */ { kind: 'if', file, line: 196, column: 8, text: 'isSatellite' },
+  /* 2 */ { kind: 'assign', file, line: 157, column: 5, text: 'recent := current', field: 'recent' },
+  /* 3 */ { kind: 'assign', file, line: 158, column: 5, text: 'current := {}', field: 'current' },
+  /* 4 */ { kind: 'if', file, line: 170, column: 8, text: 'not payload is GroupMcast("muster-satellites", _, _, _)' },
+  /* 5 */ { kind: 'assign', file, line: 184, column: 5, text: 'isSatellite := true', field: 'isSatellite' },
+]
+
+const rulesOfTranscript: Rules<TranscriptConfig, TranscriptState> = {
+  state: [
+    {
+      name: 'current',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: BenchEventShape } },
+      durable: false,
+    },
+    { name: 'isSatellite', shape: { kind: 'bool' }, durable: false },
+    {
+      name: 'recent',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: BenchEventShape } },
+      durable: false,
+    },
+  ],
+  fresh: freshOfTranscript,
+  react: reactOfTranscript,
+  draft: (before, write) => produce<TranscriptState, Open<TranscriptState>>(before, write),
+}
+
+/** spec/satellite/models/bench.mu:147 */
+export const Transcript: Machine<TranscriptConfig, TranscriptState> = {
+  kind: 'monitor',
+  name: 'Transcript',
+  module: 'satellite/models/bench',
+  hash: 'c6caa277ecb34f6e19b2bd5818c6637e5a5d9093606c7f1cdb48c9f9ad38655f',
+  config: settingsOfTranscript.fields,
+  phases: [],
+  state: rulesOfTranscript.state,
+  timers: [],
+  receives: [],
+  hears: [
+    PeriodEndsShape,
+    PeerReceivedShape,
+    TellShape,
+    DeliverShape,
+    SatellitesSteeredShape,
+    AdoptedShape,
+    OrphanedShape,
+    SatelliteLostShape,
+    SatelliteLeftShape,
+    LinkedShape,
+    UnlinkedShape,
+    SatelliteIdTakenShape,
+    OlderParentShape,
+    AttachedShape,
+    DetachedShape,
+    QuorumForwardedShape,
+    ReachedShape,
+    MissedShape,
+    ParentLeftShape,
+    TransitionalShape,
+    RegularShape,
+    ActivateShape,
+    SyncDoneShape,
+  ],
+  sends: [],
+  emits: [],
+  sites: sitesOfTranscript,
+  rules: rulesOfTranscript,
+  configure: (self, given) => configure(settingsOfTranscript, self, given),
+  initial: (context, kept) => firstState(rulesOfTranscript, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfTranscript, context, state, input, watch),
+  quick: quickStep(rulesOfTranscript, copyOfTranscript),
+}
