@@ -30,7 +30,7 @@ import {
   type Ring,
   RingShape,
 } from '../../totem/types.ts'
-import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
+import { type ExpectedVotesChanged, ExpectedVotesChangedShape } from '../../votequorum/messages.ts'
 
 /**
  * Votequorum when a process is killed at any point of a step. A sequencer, which never fails, replaces Totem: it forms a ring of the
@@ -350,12 +350,12 @@ function copyOfTrackedVotes(state: TrackedVotesState): Open<TrackedVotesState> {
 function reactOfTrackedVotes(name: string): Reaction<TrackedVotesWork> {
   return match<string, Reaction<TrackedVotesWork>>(name)
     .with('start', () => () => {})
-    .with('QuorumChanged', () => (x, { body, at }) => onQuorumChanged(x, body as QuorumChanged, at))
+    .with('ExpectedVotesChanged', () => (x, { body, at }) => onExpectedVotesChanged(x, body as ExpectedVotesChanged, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
 /** spec/votequorum/models/kills.mu:58 */
-function onQuorumChanged(x: TrackedVotesWork, { expected }: QuorumChanged, node: NodeId): void {
+function onExpectedVotesChanged(x: TrackedVotesWork, { expected }: ExpectedVotesChanged, node: NodeId): void {
   const { state } = x
   state.most = x.wrote(0, put(state.most, node, Math.max(expected, get(state.most, node) ?? 0)))
 }
@@ -367,7 +367,7 @@ const settingsOfTrackedVotes: Settings<TrackedVotesConfig> = {
 }
 
 const sitesOfTrackedVotes: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 58, column: 40, text: 'most[node] := max(expected, get(most, node) ?? 0)', field: 'most' },
+  /* 0 */ { kind: 'assign', file, line: 58, column: 47, text: 'most[node] := max(expected, get(most, node) ?? 0)', field: 'most' },
 ]
 
 const rulesOfTrackedVotes: Rules<TrackedVotesConfig, TrackedVotesState> = {
@@ -387,13 +387,13 @@ export const TrackedVotes: Machine<TrackedVotesConfig, TrackedVotesState> = {
   kind: 'monitor',
   name: 'TrackedVotes',
   module: 'votequorum/models/kills',
-  hash: '539725755aaba91a26f883026228d689c61756683897c660e1479d6d54f672f2',
+  hash: '9eff901b0d108a1fc51a51e82900c7158e2f6eb390e277fc38ad9a3c74e0855c',
   config: settingsOfTrackedVotes.fields,
   phases: [],
   state: rulesOfTrackedVotes.state,
   timers: [],
   receives: [],
-  hears: [QuorumChangedShape],
+  hears: [ExpectedVotesChangedShape],
   sends: [],
   emits: [],
   sites: sitesOfTrackedVotes,

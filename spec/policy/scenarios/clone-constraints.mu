@@ -1,7 +1,7 @@
 /// Colocations and orderings of clones.
 
 use policy/models/plans: Planning, Schedule, chains
-use policy/scenarios/setups: cloned, disabled, fails, single, standby
+use policy/scenarios/setups: cloned, disabled, fails, replicas, single, standby
 use policy/scores: infinity
 
 scenario "the instance without a dependent is the one that moves" on Planning {
@@ -306,4 +306,33 @@ scenario "a cloned group follows its primary" on Planning {
       ]
     )
   expect 1.scores == { "b": [0, -infinity, -infinity, -infinity] } and 1.urgent == 1
+}
+
+scenario "an instance that prefers a bundle node is paired with its container" on Planning {
+  run Schedule(
+    replicas()
+      + [
+        BundleOf(2, false, false, ["a"]),
+        Runs("a", "x-0"),
+        Runs("a", "x-1"),
+        CloneOf("c", "b"),
+        Meta("c", "clone-max", Number(1)),
+        Discovers("c", "x-1", "never"),
+        Prefers("c", "x-1", 10),
+        With("c", "x", infinity)
+      ]
+  ) at 1
+  expect 1.plan
+    == chains(
+      [[Pseudo(Start, "c"), Do(Start, "b", "n2"), Pseudo(Running, "c")], [Pseudo(Start, "c"), Pseudo(Running, "c")]]
+    )
+  expect 1.scores
+    == {
+      "a": [infinity, infinity],
+      "b": [-infinity, 0, -infinity],
+      "x-0": [10_000, 0],
+      "x-1": [0, 10_000],
+      "x-podman-1": [-infinity, 0]
+    }
+  expect 1.urgent == 1
 }

@@ -1,7 +1,7 @@
 /// Clones and their limits.
 
 use policy/models/plans: Planning, Schedule, chains
-use policy/scenarios/setups: cloned, disabled, fails, standby, withoutFencing
+use policy/scenarios/setups: cloned, disabled, fails, replica, standby, withoutFencing
 use policy/scores: infinity
 
 scenario "a clone starts once on each node, after its probes" on Planning {
@@ -244,4 +244,19 @@ scenario "a pending stop keeps its instance for that node" on Planning {
       ]
     )
   expect 1.scores == { "a": [0, -infinity, 0, 0, 1, 0, -infinity, -infinity, 0] } and 1.urgent == 1
+}
+
+scenario "the nodes of a later bundle do not count towards clone-max" on Planning {
+  run Schedule(
+    replica()
+      + [
+        CloneOf("c", "b"),
+        BundleOf(1, false, false, ["a"]),
+        Runs("a", "x-0"),
+        Runs("b", "n1"),
+        Prefers("c", "n2", -infinity)
+      ]
+  ) at 1
+  expect 1.plan == {}
+  expect 1.scores == { "a": [infinity], "b": [1, -infinity, -infinity, -infinity], "x-0": [10_000, 0] }
 }

@@ -4,7 +4,7 @@ use totem/types: Transitional
 use votequorum/messages: QuorumChanged
 use satellite/satellite: Lost, SatellitesReloaded, SteerSatellites
 use satellite/messages: SatelliteTable, ParentDeliver, newEntry, emptyTable
-use satellite/models/bench: Transmit, InstallRing, ringId, pos, inGroup, newcomer, legacy, ParentBench
+use satellite/models/bench: Transmit, InstallRing, ringId, pos, anyParent, inGroup, newcomer, legacy, ParentBench
 
 scenario "only the reports of this ring and round count" on ParentBench {
   settle for 100ms
@@ -155,4 +155,15 @@ scenario "parents of the earlier protocol are denied quorum once on each ring, a
   run ParentDeliver(legacy(3, pos(0, 0), true), from: 2) at 1
   settle for 100ms
   expect Transcript.recent == { 1: [Casts(legacy(3, pos(-1, -1), false)), About("older", 2)] }
+}
+
+scenario "a parent that has just raised its ring offset still has the latest table" on ParentBench with {
+  Parent { satellites: anyParent([5]) }
+} {
+  settle for 100ms
+  run ParentDeliver(EpochRejected(5, pos(1, 2), pos(7, 0)), from: 1) at 1
+  run InstallRing(2, { 1, 2 }, true) at 1
+  run ParentDeliver(SyncSummary(ringId(2), 0, newcomer()), from: 2) at 1
+  settle for 100ms
+  expect SendsTable(1, true) in Transcript.recent[1]
 }

@@ -162,3 +162,18 @@ scenario "without quorum, traffic for a satellite discards the log" on ParentBen
   settle for 100ms
   expect 1.reports[1].lastEventAt == pos(2, 2) and 1.missedAt == None
 }
+
+scenario "a long log is trimmed to a sixteenth below its limit" on ParentBench with { Parent { history: 16 } } {
+  settle for 100ms
+  run Transmit(Submits(1, ProcJoin("a", 1))) at 3
+  run Transmit(Submits(2, ProcJoin("b", 1))) at 3
+  run Transmit(Submits(3, ProcJoin("c", 1))) at 3
+  run Transmit(Submits(4, ProcJoin("d", 1))) at 3
+  run Transmit(Submits(5, ProcJoin("e", 1))) at 3
+  settle for 100ms
+  run Lost(3) at 1
+  settle for 100ms
+  expect size(1.replayBuffer) == 16
+  run Deliver(Note(7), 1) at 1
+  expect size(1.replayBuffer) == 15
+}

@@ -3,7 +3,7 @@
 
 use totem/types: Ring, Payload, Regular, Multicast, Deliver
 use votequorum/votequorum: Votequorum
-use votequorum/messages: QuorumChanged, Reload
+use votequorum/messages: ExpectedVotesChanged, Reload
 use votequorum/models/reloads: listing
 use votequorum/properties: QuorumOfItsRing
 
@@ -55,7 +55,7 @@ monitor TrackedVotes {
   state {
     most: map<Node, int> = {}
   }
-  on QuorumChanged(expected) at node { most[node] := max(expected, get(most, node) ?? 0) }
+  on ExpectedVotesChanged(expected) at node { most[node] := max(expected, get(most, node) ?? 0) }
 }
 
 /// Two nodes start, and either is killed at any time.
@@ -96,7 +96,7 @@ model VotersKilledTracking of VotersKilled {
   always restartsTracked:
     forall n in voters: n.up and n.current == {} implies n.known[n.id].expected >= get(TrackedVotes.most, n.id) ?? 0
   sometimes restored: 2.up and 2.current == {} and 2.known[2].expected == 3
-  expect holds, distinct 10_645
+  expect holds, distinct 11_049
 }
 
 /// The stored votes are no lower bound while a node runs. As in corosync, an inquorate node adopts the expected votes of any quorate

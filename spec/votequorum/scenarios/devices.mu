@@ -219,3 +219,19 @@ scenario "a registered device overrides two_node, but needs valid votes" on OneO
   run Reload(Settings({ 1: 1 }, None, false, deviceWith(None)), true) at 1
   expect 1.operable and 1.deviceVotes == 0
 }
+
+scenario "unchanged votes of the device do not make a poll count before it is delivered" on OneOfThree with {
+  Votequorum { device: deviceWith(None) }
+} {
+  run RegisterDevice("q") at 1
+  run Echo at 1
+  run FormRing(1, { 1, 2 }, 5) at 1
+  run PollDevice("q", true, ringNumber(1)) at 1
+  run Collect at 1
+  run Deliver(deviceInfo(2), from: 2) at 1
+  run Collect at 1
+  expect 1.outputs == []
+  run Echo at 1
+  run Collect at 1
+  expect 1.outputs == [Decides(true, 4, 3, 5), Shows(1, true)]
+}
