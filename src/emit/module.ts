@@ -34,7 +34,10 @@ export function generatedModules(program: TProgram, project?: Project): TModule[
     project ? one.stacks : [],
     one.uses.filter(use => use.exported),
   ]
-  return [...program.modules.values()].filter(one => !isLibrary(one) && parts(one).some(part => part.length > 0))
+  // No program imports the values of Muster's own scenarios.
+  const isWanted = (one: TModule): boolean =>
+    !isLibrary(one) && (project !== undefined || !one.name.includes('/scenarios/'))
+  return [...program.modules.values()].filter(one => isWanted(one) && parts(one).some(part => part.length > 0))
 }
 
 /** The text of gen/<module>.ts. The output is deterministic. */

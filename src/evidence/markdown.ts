@@ -51,6 +51,7 @@ function detailsText(row: Row): string {
     ['Liveness with assumptions', quoted(row.assumedLiveness)],
     ['Most states', extentText(row.largest[0])],
     ['Most nodes', extentText(row.largest[1])],
+    ['Injected signals', quoted(row.signals)],
     ['Faults in walks only', row.faultsInWalks.join(', ')],
     ['Mutants', mutation ? `drawn with seed ${mutation.seed}${equivalent}` : ''],
     ['Inconclusive', row.inconclusive.map(one => `${quoted([one.model])} is ${one.verdict}`).join(', ')],

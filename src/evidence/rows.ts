@@ -6,7 +6,7 @@ import { type Baseline, digestOf, type Observed } from './baseline.ts'
 import { isHit } from './instrumented.ts'
 import type { Draw } from './ledger.ts'
 import { conditionsOf, type Subject } from './subjects.ts'
-import { boundsOf, faultKinds, faultsOf, nodesOf } from './worlds.ts'
+import { boundsOf, faultKinds, faultsOf, nodesOf, signalsOf } from './worlds.ts'
 
 export interface Extent {
   readonly model: string
@@ -30,6 +30,8 @@ export interface Row {
   readonly largest: readonly Extent[]
   readonly omitted: readonly string[]
   readonly faultsInWalks: readonly string[]
+  /** The signals that the searches inject. Some may stand for faults. */
+  readonly signals: readonly string[]
   /** The models that are vacuous, incomplete or refused. */
   readonly inconclusive: readonly { readonly model: string; readonly verdict: string }[]
   readonly violations: readonly { readonly check: string; readonly properties: readonly string[] }[]
@@ -105,6 +107,7 @@ export function rowOf(
     largest: largestOf(searches, subject),
     omitted,
     faultsInWalks: omitted.filter(one => faultsIn(walks).includes(one)),
+    signals: names(searches.flatMap(one => signalsOf(one.check.model.world))),
     inconclusive: all.flatMap(({ check, seen: { verdict } }) =>
       verdict === 'holds' || verdict === 'violated' ? [] : [{ model: check.name, verdict }],
     ),

@@ -1,17 +1,20 @@
 import type { Observed } from './baseline.ts'
 import { livenessOf, safetyOf } from './rows.ts'
-import { faultsOf } from './worlds.ts'
+import { faultsOf, signalsOf } from './worlds.ts'
+
+/** A model has dozens of properties, which would otherwise outweigh the one branch that only it reaches. */
+const weightOf = (feature: string): number => (feature.startsWith('@') ? 20 : 1)
 
 /** What a search adds: the code that it reaches, and each property of its file with each kind of fault and number of nodes. */
 function featuresOf(search: Observed): string[] {
   const { seen } = search
   const { module, model } = search.check
   const reached = Object.entries(seen.hits).flatMap(([name, hits]) =>
-    [...hits].flatMap((hit, counter) => (hit === '1' ? [`${name} ${counter}`] : [])),
+    [...hits].flatMap((hit, counter) => (hit === '1' ? [`@${name} ${counter}`] : [])),
   )
   const properties =
     seen.verdict === 'holds' ? [...safetyOf(search), ...livenessOf(search)] : seen.violated.map(() => model.name)
-  const faults = ['', ...faultsOf(model.world).keys(), ...model.world.operators.map(one => one.signal.name)]
+  const faults = ['', ...faultsOf(model.world).keys(), ...signalsOf(model.world)]
   const nodes = model.groups.map(one => one.count)
   return [...reached, ...properties.flatMap(name => faults.map(fault => `${module} ${name} ${fault} ${nodes}`))]
 }
@@ -26,9 +29,12 @@ export function deferredFor(cpuSeconds: number, all: readonly Observed[], requir
   let open = searches.filter(one => one.seen.limit !== 'time').map(one => ({ one, adds: featuresOf(one) }))
   const chosen = new Set<Observed>()
   for (;;) {
-    const worth = ({ one, adds }: (typeof open)[number]): number => (adds.length + 1e-6) / (one.seen.cpuSeconds + 1e-3)
-    const fitting = open.filter(({ one }) => one.seen.cpuSeconds <= left).sort((a, b) => worth(b) - worth(a))
-    const best = open.find(({ one }) => required.includes(one.check.name)) ?? fitting[0]
+    const worth = ({ one, adds }: (typeof open)[number]): number =>
+      adds.reduce((sum, feature) => sum + weightOf(feature), 1e-6) / (one.seen.cpuSeconds + 1e-3)
+    const fitting = open.filter(({ one }) => one.seen.cpuSeconds <= left)
+    const worths = fitting.map(worth)
+    const best =
+      open.find(({ one }) => required.includes(one.check.name)) ?? fitting[worths.indexOf(Math.max(...worths))]
     if (!best) return searches.filter(one => !chosen.has(one))
     chosen.add(best.one)
     left -= best.one.seen.cpuSeconds

@@ -37,6 +37,12 @@ export function faultsOf(world: TWorld): Map<string, number> {
   return new Map(Object.entries(kinds).flatMap(([name, of]) => (of(world) > 0 ? [[name, of(world)] as const] : [])))
 }
 
+/** The signals of the operator and of the schedule. */
+export function signalsOf({ operators, schedule }: TWorld): string[] {
+  const given = [...operators.filter(one => one.most > 0), ...schedule.filter(one => one.kind === 'run')]
+  return given.map(one => one.signal.name)
+}
+
 /** The nodes that run the subject. Others only play its environment. */
 export function nodesOf({ groups }: TModel, subject: Subject): number {
   const own = groups.filter(group => group.stack.machines.some(one => runs(one, subject)))

@@ -32,3 +32,17 @@ test.each([
   ['forge Ping(1) from 3 to 1', 'model Pair has nodes 1 to 2, not 3'],
   ['expect size(emitted(Ping)) == 0', '`emitted` takes the name of one signal'],
 ])('%s is refused', (acts, message) => expect(checked(acts).diagnostics.map(one => one.message)).toContain(message))
+
+test("the keys in a scenario's settings are read from its own file", () => {
+  const base = 'machine M { config { m: map<int, int> = {} } } stack S = M model One { nodes 1 of S }'
+  const codes = map => {
+    const text = `use base: One\n${' '.repeat(200)}scenario "s" on One with { m: ${map} } { settle }`
+    const { diagnostics } = check([
+      { module: 'base', file: 'base.mu', text: base },
+      { module: 's', file: 's.mu', text },
+    ])
+    return diagnostics.map(one => one.code)
+  }
+  expect(codes('{ 1: 1, 2: 2 }')).not.toContain('MU086')
+  expect(codes('{ 1: 1, 1: 2 }')).toContain('MU086')
+})

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'a8b0fafe715e54ba6e3ab110bb899862a13b81ccbb8a18ebfda6f2decb170ca5',
+  hash: '09981916c3dc4d7b5bfe62c2b32d7c1f5ef2dee031ea2731a609c1211b0b64b6',
   config: settings.fields,
   phases: [],
   state: rules.state,

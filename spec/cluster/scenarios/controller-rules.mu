@@ -109,7 +109,7 @@ scenario "an operator reports a failure, and fences the node itself" on Scripted
   settle for 1s
   run Reconfigured(bare(1), {}) at 1
   settle for 1s
-  expect 1.PromptAgents.active == {} and 1.idle
+  expect 1.PromptAgents.active == {} and 1.idle and 1.own.histories == []
   run ApplyRequest(FenceAtOnce(1, "off"), from: 1) at 1
   expect [o.request.undelayed and o.request.delay == 0 for o in emitted(FencingOrdered)] == [true]
   run Announced(Fenced(1, done: true, succeeded: {}), from: 2) at 1

@@ -5,6 +5,8 @@ use policy/state: stopped
 use cluster/attribute-values: AttributeValue
 use cluster/cleanup: CleanupRequest
 use cluster/messages: Announce, CancelRecurring, Cluster, CommandSatellite, Execute
+use cluster/migration: continuations
+use cluster/steps: Step
 use cluster/models/cibs: monitored, promotable, set, sized, value
 use cluster/models/remote-world: besideSatellite
 use cluster/models/scripted: ScriptedController, ScriptedRemoteNodes, firstRing, nextRing
@@ -129,4 +131,27 @@ scenario "members agree on overdue satellites only if the CIB has any" on Script
   expect 1.overdue == None and 1.awaited == { 2 } and 1.switchedOff == {}
   settle for 1min
   expect no a in emitted(Announce): a.msg is GracePeriodOver(_, _)
+  // A satellite that has been fenced is overdue no longer.
+  run SatellitesExpected({ 2 }, unclean: { 2 }, acting: true, wait: 20s, redefined: false) at 1
+  run Announced(GracePeriodOver(firstRing, { 2 }), from: 1) at 1
+  expect 1.overdue == Some({ 2 })
+  run SatellitesExpected({ 2 }, unclean: {}, acting: true, wait: 20s, redefined: false) at 1
+  expect 1.overdue == Some({})
+}
+
+fn operation(task: text, name: text, host: int): Step =
+  Step(command: RunOperation(host, watching() with { task: task, name: name }), action: 0, after: {}, begun: false)
+
+scenario "only the stop on its source continues a migration after an abort" on ScriptedController {
+  expect continuations(
+    {
+      1: operation("stop", "web", 0),
+      2: operation("stop", "web", 1),
+      3: operation("stop", "db", 0),
+      4: operation("start", "web", 0)
+    },
+    watching() with { task: "migrate_from" },
+    Some(0)
+  )
+    == { 1 }
 }

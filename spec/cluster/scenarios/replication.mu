@@ -63,6 +63,8 @@ scenario "half of a pair does not raise its revision for an edit without a chang
   run SubmitRequest(2, Revise(edit("a", 1, Unchanged))) at 1
   settle for 5ms
   expect emitted(RequestAnswered) == [RequestAnswered(2, done: true)] and 1.revision == Revision(firstRing, 1)
+  run SyncDone(nextRing) at 1
+  expect emitted(Announce) == [Announce(RevisionOffer(nextRing, Revision(firstRing, 1), served: true, protocol: 9))]
 }
 
 scenario "equal revisions with different texts are synchronised" on ScriptedReplicator with {

@@ -19,8 +19,10 @@ export function firstAt(around: string, { line, column, file = around }: Span): 
 }
 
 /** The text of a node exactly as written. */
-export function sourceOf({ module }: Where, { span }: { readonly span: Span }): string {
-  return module.text.slice(span.start, span.end)
+export function sourceOf({ program, module }: Where, { span }: { readonly span: Span }): string {
+  // A scenario's settings are checked within its model, which may be in another file.
+  const home = span.file === undefined ? module : [...program.modules.values()].find(one => one.file === span.file)
+  return (home ?? module).text.slice(span.start, span.end)
 }
 
 export function refuseRepeats(where: Where, all: readonly Given[]): void {
