@@ -5,7 +5,7 @@ import { muster } from '../testing/muster.ts'
 
 const tank = `signal Fill(amount: int)
 signal Spilt
-fn capped(level: int): int = if level > 3 then 3 else level
+const top: int = 3 fn capped(level: int): int = if level > top then 3 else level
 fn unsigned(amount: int): int = if amount < 0 then 0 else amount
 machine Tank {
   state { level: int = 0  fills: int = 0 }
@@ -89,8 +89,25 @@ describe('muster evidence', () => {
     expect(mutation).toMatchObject({ of: ledger().draws.Tank.mutants.length, current: true })
     edit('machine', '// A comment.\nmachine')
     expect((await rows())[0].mutation).toEqual(mutation)
-    edit('> 9', '> 8')
-    expect((await rows())[0].mutation).toEqual({ ...mutation, current: false })
+    for (const change of [
+      ['> 9', '> 8'],
+      ['int = 3', 'int = 2'],
+      ['always fits: 1.level <= 3', ''],
+    ]) {
+      edit(...change)
+      expect((await rows())[0].mutation).toEqual({ ...mutation, current: false })
+    }
+  })
+
+  test('keeps the reason for an equivalent mutant that is drawn again', async () => {
+    const { root, rows, ledger } = project()
+    const draw = () => rows('--mutants', '6', '--seed', '1', '--write')
+    await draw()
+    const marked = ledger()
+    marked.draws.Tank.mutants.find(one => one.fate !== 'killed').equivalent = 'a reason'
+    writeFileSync(`${root}/spec/evidence.json`, JSON.stringify(marked))
+    expect((await draw())[0].mutation).toMatchObject({ of: 5, equivalent: 1 })
+    expect(ledger()).toEqual(marked)
   })
 
   test('fails for a stale page, and writes only between its marks', async () => {
@@ -109,8 +126,16 @@ describe('muster evidence', () => {
   })
 
   test('credits nothing to a deferred model', async () => {
-    const { rows } = project({ 'spec/evidence.json': '\uFEFF{"deferred":["Fills"]}' })
-    expect(await rows()).toMatchObject([{ safety: [], liveness: [], checks: { searches: 0, deferred: 1 } }])
+    const { rows } = project({ 'spec/evidence.json': '\uFEFF{"deferred":["Fills","Leaks"]}' })
+    expect(await rows()).toMatchObject([
+      {
+        safety: [],
+        liveness: [],
+        unsearched: ['Tank'],
+        checks: { searches: 0, deferred: 2 },
+        violations: [{ check: 'Leaks' }],
+      },
+    ])
   })
 
   test.each([
@@ -129,4 +154,10 @@ test('a bare check says what it is about to do, and its coverage has the functio
   expect(stderr).toContain('checking 2 models (4 states expected, 1 of unknown size, 1 meant to be violated)')
   expect(stdout).toMatch(/functions of \S+tank.mu +1 of 2/)
   expect(status).toBe(0)
+})
+
+test('mutate names a model that fails anyway', async () => {
+  const { run, edit } = project()
+  edit('<= 3', '<= 2')
+  expect((await run('mutate', 'Tank', '--sample', '1')).stderr).toContain('Fills fails without any mutant')
 })

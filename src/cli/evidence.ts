@@ -6,7 +6,8 @@ import { type Allowance, type Check, scenariosOf, searchOf, walksOf } from '../e
 import { type Draw, type DrawnMutant, type Ledger, readLedger, updateLedger } from '../evidence/ledger.ts'
 import { evidenceText, hasMarks, withEvidence } from '../evidence/markdown.ts'
 import { drawn, mutantsOfSubject, tried } from '../evidence/mutation.ts'
-import { codeDigest, type Row, rowOf } from '../evidence/rows.ts'
+import { type Row, rowOf } from '../evidence/rows.ts'
+import { codeDigest, withReasons } from '../evidence/score.ts'
 import { deferredFor } from '../evidence/selection.ts'
 import { type Subject, subjectsNamed, subjectsOf } from '../evidence/subjects.ts'
 import { statsOf } from '../formats/input/files.ts'
@@ -68,10 +69,12 @@ export async function run(names: readonly string[], options: EvidenceOptions): P
   const seed = options.seed ?? randomInt(2 ** 31)
   const rows = subjects.map(subject => {
     const own = observed.filter(one => subject.isCheckedBy(one.check))
-    const fresh = options.mutants && passed ? drawOf(subject, baseline, own, options.mutants, seed) : undefined
+    const recorded = new Map(Object.entries(ledger.draws)).get(subject.name)
+    const size = passed ? options.mutants : undefined
+    const fresh = size === undefined ? undefined : withReasons(drawOf(subject, baseline, own, size, seed), recorded)
     if (fresh && writes) updateLedger(file, now => ({ draws: { ...now.draws, [subject.name]: fresh } }))
-    const draw = fresh ?? new Map(Object.entries(ledger.draws)).get(subject.name)
-    return rowOf(subject, baseline, own, { draw, deferred: checks.filter(subject.isCheckedBy).length - own.length })
+    const leftOut = checks.filter(check => subject.isCheckedBy(check) && !own.some(one => one.check === check))
+    return rowOf(subject, baseline, own, { draw: fresh ?? recorded, deferred: leftOut.map(one => one.model) })
   })
   print(rows, options)
   if (!passed && (options.write || options.mutants)) tell('muster: a check fails, so nothing was drawn or written')

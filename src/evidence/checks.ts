@@ -153,8 +153,10 @@ function walked(model: TModel, closed: ClosedModel, runs: number): Result {
     ? returned(simulationRuns(closed, 1, runs, () => false))
     : returned(simulating(closed, { seed: 1, runs, depth: walkDepth }, noLimits))
   const expected = model.expect.violated.map(one => one.property)
+  // Only a model that cannot be searched has to show its violation in a walk.
+  const missed = model.world.running ? expected : []
   if (!found)
-    return { ...passed, counts: [steps], unmet: expected.map(one => `expected a violation of ${one}, found none`) }
+    return { ...passed, counts: [steps], unmet: missed.map(one => `expected a violation of ${one}, found none`) }
   const { property } = 'finding' in found ? found.finding : found
   const repeat = `${property} is violated: muster simulate walks ${model.name} --seed 1 --runs ${runs}`
   const unmet = expected.includes(property) ? [] : [repeat]

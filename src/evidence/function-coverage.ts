@@ -3,7 +3,7 @@ import type { TModel } from '../lang/typed.ts'
 import type { MachineCoverage } from '../report/coverage.ts'
 import type { Source } from '../specs/load.ts'
 import type { Instrumented } from './instrumented.ts'
-import { textAt } from './rows.ts'
+import { textAt } from './score.ts'
 import { conditionsOf, functionsOf, machinesIn } from './subjects.ts'
 
 /** The coverage of the functions that these models' machines have or call, in one row for each file. */

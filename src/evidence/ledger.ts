@@ -38,7 +38,13 @@ const isRecord = (value: unknown): value is object =>
 const isDraw = isMatching({
   seed: P.number,
   code: P.string,
-  mutants: P.array({ name: P.string, change: P.string, fate: P.string, equivalent: P.optional(P.string) }),
+  mutants: P.array({
+    name: P.string,
+    change: P.string,
+    fate: P.string,
+    by: P.optional(P.string),
+    equivalent: P.optional(P.string),
+  }),
 })
 const fields = new Map<string, readonly [wanted: string, fits: (value: unknown) => boolean]>([
   ['version', ['1', value => value === 1]],

@@ -16,7 +16,7 @@ const columns = {
       ? '–'
       : `${Math.floor((100 * (conditions - uncovered.length)) / conditions)} % of ${count(conditions)}`,
   'Mutants caught': ({ mutation }) =>
-    mutation ? `${mutation.killed} of ${mutation.of}${mutation.current ? '' : ' (earlier code)'}` : 'not measured',
+    mutation ? `${mutation.killed} of ${mutation.of}${mutation.current ? '' : ' (earlier specs)'}` : 'not measured',
   'Known violations': row => count(row.violations.length),
 } satisfies Record<string, (row: Row) => string>
 
@@ -43,6 +43,7 @@ function detailsText(row: Row): string {
   const equivalent = mutation?.equivalent ? `, not counting ${mutation.equivalent} marked as equivalent` : ''
   const items: readonly (readonly [string, string])[] = [
     ['Machines', quoted(row.machines.filter(one => one !== row.name))],
+    ['In no search that holds', quoted(row.unsearched)],
     ['Without a violation', passing.join(', ')],
     ['Left out for their cost', checks.deferred > 0 ? counted(checks.deferred, 'model') : ''],
     ['Safety', quoted(row.safety)],
@@ -69,7 +70,7 @@ export function evidenceText(rows: readonly Row[]): string {
   return [tableText(rows, Object.keys(columns) as (keyof typeof columns)[]), ...rows.map(detailsText)].join('\n')
 }
 
-const marked = /^(<!-- evidence( short)? -->(\r?\n))(?:(?!<!--)[\s\S])*(<!-- end -->)/gm
+const marked = /^(\uFEFF?<!-- evidence( short)? -->(\r?\n))(?:(?!<!--)[\s\S])*(<!-- end -->)/gm
 
 export function hasMarks(page: string): boolean {
   return page.search(marked) >= 0

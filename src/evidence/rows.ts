@@ -1,11 +1,11 @@
 import type { Condition } from '../emit/probes.ts'
-import { lex } from '../lang/lexer.ts'
-import type { TModel, TProperty } from '../lang/typed.ts'
+import type { TMachine, TModel, TProperty } from '../lang/typed.ts'
 import type { Source } from '../specs/load.ts'
-import { type Baseline, digestOf, type Observed } from './baseline.ts'
+import type { Baseline, Observed } from './baseline.ts'
 import { isHit } from './instrumented.ts'
 import type { Draw } from './ledger.ts'
-import { conditionsOf, type Subject } from './subjects.ts'
+import { codeDigest, type Score, scoreOf, textAt } from './score.ts'
+import { conditionsOf, machinesIn, type Subject } from './subjects.ts'
 import { boundsOf, faultKinds, faultsOf, nodesOf, signalsOf } from './worlds.ts'
 
 export interface Extent {
@@ -19,6 +19,8 @@ export interface Extent {
 export interface Row {
   readonly name: string
   readonly machines: readonly string[]
+  /** The machines that are in no search that holds. */
+  readonly unsearched: readonly string[]
   /** The searches that hold, the walks and scenarios that pass, and the models that were not searched. */
   readonly checks: Readonly<Record<'searches' | 'walks' | 'scenarios' | 'deferred', number>>
   readonly safety: readonly string[]
@@ -37,11 +39,14 @@ export interface Row {
   readonly violations: readonly { readonly check: string; readonly properties: readonly string[] }[]
   readonly conditions: number
   readonly uncovered: readonly string[]
-  readonly mutation?: Readonly<Record<'seed' | 'killed' | 'of' | 'equivalent', number>> & { readonly current: boolean }
+  readonly mutation?: Score
 }
 
 const names = (all: readonly string[], except: readonly string[] = []): string[] =>
   [...new Set(all)].filter(one => !except.includes(one)).sort()
+
+const namesOf = (machines: readonly TMachine[]): string[] =>
+  names(machines.map(one => one.decl.name.source ?? one.name))
 
 const isLiveness = ({ temporal }: TProperty): boolean => /eventually|leadsTo/i.test(temporal)
 
@@ -60,32 +65,17 @@ export function livenessOf({ check }: Observed): string[] {
   return activeIn(check.model).flatMap(one => (isLiveness(one) ? [one.name] : []))
 }
 
-/** Changes with the tokens of the subject's machines and functions, but not with comments, layout or models. */
-export function codeDigest({ machines, functions }: Subject, sources: readonly Source[]): string {
-  const places = [
-    ...machines.flatMap(one => [one, ...one.included]),
-    ...functions.map(({ module, span }) => ({ file: sources.find(one => one.module === module)?.file ?? '', span })),
-  ]
-  const tokens = places.map(one => lex(textAt(one, sources), '').tokens.map(token => token.text))
-  return digestOf(tokens.map(one => one.join(' ')).sort())
-}
-
-export function textAt({ file, span }: Pick<Condition, 'file' | 'span'>, sources: readonly Source[]): string {
-  return sources.find(one => one.file === file)?.text.slice(span.start, span.end) ?? ''
-}
-
 export function rowOf(
   subject: Subject,
   { code, sources }: Baseline,
   all: readonly Observed[],
-  { deferred, draw }: { readonly deferred: number; readonly draw: Draw | undefined },
+  { deferred, draw }: { readonly deferred: readonly TModel[]; readonly draw: Draw | undefined },
 ): Row {
   const holding = all.filter(one => one.seen.verdict === 'holds')
   const [searches = [], walks = [], scenarios = []] = ['search', 'walks', 'scenario'].map(kind =>
     holding.filter(one => one.check.kind === kind),
   )
-  const faultsIn = (from: readonly Observed[]): string[] =>
-    from.flatMap(one => [...faultsOf(one.check.model.world).keys()])
+  const faultsIn = (from: readonly Observed[]): string[] => from.flatMap(one => [...faultsOf(one.check.model).keys()])
   const safety = names(searches.flatMap(safetyOf))
   const unconditional = searches.filter(one => one.seen.assumed.length === 0)
   const liveness = names(unconditional.flatMap(livenessOf))
@@ -93,12 +83,15 @@ export function rowOf(
   const conditions = conditionsOf([...subject.machines, ...subject.functions], code.program)
   return {
     name: subject.name,
-    machines: names(subject.machines.map(one => one.decl.name.source ?? one.name)),
+    machines: namesOf(subject.machines),
+    unsearched: namesOf(
+      subject.machines.filter(one => !searches.some(({ check }) => machinesIn(check.model).includes(one))),
+    ),
     checks: {
       searches: searches.length,
       walks: walks.reduce((sum, { check }) => sum + (check.kind === 'walks' ? check.runs : 0), 0),
       scenarios: scenarios.length,
-      deferred,
+      deferred: deferred.length,
     },
     safety,
     safetyInWalks: names(walks.flatMap(safetyOf), safety),
@@ -111,12 +104,13 @@ export function rowOf(
     inconclusive: all.flatMap(({ check, seen: { verdict } }) =>
       verdict === 'holds' || verdict === 'violated' ? [] : [{ model: check.name, verdict }],
     ),
-    violations: all.flatMap(({ check, seen: { violated } }) =>
-      violated.length > 0 ? [{ check: check.name, properties: names(violated) }] : [],
-    ),
+    violations: [
+      ...all.map(({ check, seen }) => ({ check: check.name, properties: names(seen.violated) })),
+      ...deferred.map(({ name, expect }) => ({ check: name, properties: expect.violated.map(one => one.property) })),
+    ].filter(one => one.properties.length > 0),
     conditions: conditions.length,
     uncovered: conditions.flatMap(one => gapOf(one, all, sources)),
-    ...(draw && { mutation: scoreOf(draw, codeDigest(subject, sources)) }),
+    ...(draw && { mutation: scoreOf(draw, codeDigest(subject, sources), all) }),
   }
 }
 
@@ -136,10 +130,4 @@ function gapOf(condition: Condition, all: readonly Observed[], sources: readonly
   if (held && failed) return []
   const how = held || failed ? `always ${held}` : 'never evaluated'
   return [`${condition.file}:${condition.span.line}: ${how}: ${textAt(condition, sources).split('\n')[0]?.trim()}`]
-}
-
-function scoreOf({ seed, code, mutants }: Draw, now: string): NonNullable<Row['mutation']> {
-  const killed = mutants.filter(one => one.fate === 'killed').length
-  const equivalent = mutants.filter(one => one.fate !== 'killed' && one.equivalent).length
-  return { seed, killed, of: mutants.length - equivalent, equivalent, current: code === now }
 }

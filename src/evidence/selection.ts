@@ -14,7 +14,7 @@ function featuresOf(search: Observed): string[] {
   )
   const properties =
     seen.verdict === 'holds' ? [...safetyOf(search), ...livenessOf(search)] : seen.violated.map(() => model.name)
-  const faults = ['', ...faultsOf(model.world).keys(), ...signalsOf(model.world)]
+  const faults = ['', ...faultsOf(model).keys(), ...signalsOf(model.world)]
   const nodes = model.groups.map(one => one.count)
   return [...reached, ...properties.flatMap(name => faults.map(fault => `${module} ${name} ${fault} ${nodes}`))]
 }

@@ -84,7 +84,9 @@ export function subjectsNamed(names: readonly string[], program: TProgram): Subj
   const found: Subject[] = []
   for (const name of new Set(names)) {
     const machine = machines.get(name) ?? [...machines.values()].find(one => one.decl.name.source === name)
-    const subject = machine ? machineSubject(machine, program) : all.find(one => one.name === name)
+    const subject = machine
+      ? machineSubject(machine, program)
+      : all.find(one => one.name === name.replace(/^spec\/|\/$/g, ''))
     if (!subject)
       return `unknown machine ${name}; available: ${[...new Set([...all.map(one => one.name), ...machines.keys()])].join(', ')}`
     found.push(subject)

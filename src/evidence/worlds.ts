@@ -1,5 +1,5 @@
 import type { TModel, TWorld } from '../lang/typed.ts'
-import { runs, type Subject } from './subjects.ts'
+import { machinesIn, runs, type Subject } from './subjects.ts'
 
 const unlimited = (present: boolean): number => (present ? Number.POSITIVE_INFINITY : 0)
 
@@ -33,7 +33,9 @@ const kinds: Readonly<Record<string, (world: TWorld) => number>> = {
 export const faultKinds: readonly string[] = Object.keys(kinds)
 
 /** The faults that a world permits, with their budgets. */
-export function faultsOf(world: TWorld): Map<string, number> {
+export function faultsOf(model: TModel): Map<string, number> {
+  const isSilent = !model.world.views && machinesIn(model).every(one => one.sends.length === 0)
+  const world: TWorld = isSilent ? { ...model.world, transport: 'none' } : model.world
   return new Map(Object.entries(kinds).flatMap(([name, of]) => (of(world) > 0 ? [[name, of(world)] as const] : [])))
 }
 
@@ -50,11 +52,12 @@ export function nodesOf({ groups }: TModel, subject: Subject): number {
 }
 
 /** The faults, the operator's signals and the bounds of a model, each in a word or two. */
-export function boundsOf({ world, bounds }: TModel): string[] {
+export function boundsOf(model: TModel): string[] {
+  const { world, bounds } = model
   const limited = (name: string, most: number): string => (Number.isFinite(most) ? `${name} ≤ ${most}` : name)
   const { faults: joint } = world.faults
   return [
-    ...[...faultsOf(world)].filter(([name]) => name !== 'crashes' || !world.kills).map(one => limited(...one)),
+    ...[...faultsOf(model)].filter(([name]) => name !== 'crashes' || !world.kills).map(one => limited(...one)),
     ...world.operators.filter(one => one.most > 0).map(one => limited(`\`${one.signal.name}\``, one.most)),
     ...(joint > 0 && Number.isFinite(joint) ? [`${joint} in all`] : []),
     ...bounds.filter(one => one.condition.kind !== 'literal').map(one => `within \`${one.name}\``),

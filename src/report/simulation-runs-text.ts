@@ -9,7 +9,9 @@ export function simulationRunsText(one: SimulationRuns, ink: Colours = plain): s
   const lines = [`${ink.bold(model)}  ${found ? ink.bad('violated') : ink.good('no violation')}  ${ink.dim(counts)}`]
   if (found) {
     const at = found.node === undefined ? '' : `, on node ${found.node}`
-    lines.push(`  ${ink.bad(found.property)} (${found.why})${at}, after`)
+    lines.push(
+      `  ${ink.bad(found.property)} (${found.why})${at}, ${found.story.length > 0 ? 'after' : 'without a fault'}`,
+    )
     lines.push(...found.story.map(act => `    ${act}`))
   }
   lines.push(

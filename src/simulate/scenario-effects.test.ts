@@ -4,7 +4,7 @@ import { linkMachines } from '../specs/load.ts'
 import { runScenario } from './scenario.ts'
 
 const checked = (acts, more = '') => {
-  const text = `message Ping(n: int) signal Got(n: int) ${more}
+  const text = `message Ping(n: 0..5) signal Got(n: int) ${more}
     machine Echo { on Ping(n) from peer { emit Got(n) if n > 0 { send Ping(n - 1) to peer } } }
     stack Echoes = Echo model Pair { nodes 2 of Echoes }
     scenario "s" on Pair { ${acts} }`
@@ -18,11 +18,16 @@ async function play(acts, more) {
 test('an expectation reads the effects of the latest step alone', async () => {
   const first = 'forge Ping(2) from 2 to 1 expect sent(Ping) == [Ping(1)] expect receivers(Ping) == { 2 } settle'
   expect((await play(`${first} expect emitted(Got) == [Got(1), Got(0)]`)).ok).toBe(true)
-  expect((await play(`${first} expect sent(Ping) == []`)).failure.values).toMatchObject([{ name: 'sent(Ping)' }])
+  expect((await play(`${first} expect sent(Ping) == []`)).failure.values).toMatchObject([
+    { name: 'sent(Ping)', value: '[Ping(n: 0)]' },
+  ])
 })
 
 test("a spec's own function keeps its name", async () =>
   expect((await play('expect sent(1)', 'fn sent(n: int): bool = n == 1')).ok).toBe(true))
+
+test('a forged message keeps its ranges', async () =>
+  expect((await play('forge Ping(3 + 3) from 2 to 1')).failure.why).toContain('0..5'))
 
 test('a forged message needs a node that is up', async () =>
   expect((await play('crash 1 forge Ping(0) from 2 to 1')).failure.why).toBe('node 1 is down'))

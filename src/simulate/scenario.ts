@@ -1,6 +1,9 @@
+import { misfit } from '../core/fits.ts'
 import { type AnyMachine, Breach, type Named, type NodeId } from '../core/machine.ts'
+import type { Shape } from '../core/shape.ts'
 import { type Node, type NodeStep, whyCheckerOnly } from '../core/stack.ts'
 import { key, rec, type Value } from '../core/value.ts'
+import { show } from '../explore/model/difference.ts'
 import { type Environment, evaluate } from '../lang/interpret/evaluate.ts'
 import type { TAct, TExpr, TModel, TProgram, TScenario } from '../lang/typed.ts'
 import { LatestEffects } from './scenario-effects.ts'
@@ -153,11 +156,9 @@ function crash({ sim, monitors }: Player, node: NodeId): ActFailure | undefined 
 function forge({ message, from, to }: TAct & { readonly kind: 'forge' }, player: Player): ActFailure | undefined {
   if (!player.sim.up(to)) return { why: `node ${to} is down` }
   try {
-    return void player.sim.deliver(
-      from,
-      to,
-      evaluate(message, environment(player, new Map()), player.model.file) as Named,
-    )
+    const value = evaluate(message, environment(player, new Map()), player.model.file)
+    const why = misfit(message.type as Shape, value)
+    return why === undefined ? void player.sim.deliver(from, to, value as Named) : { why }
   } catch (error) {
     if (!(error instanceof Breach)) throw error
     return { why: error.message }
@@ -225,7 +226,7 @@ function environment(player: Player, seen: Map<string, string>): Environment {
     connected: (a, b) => sim.reach.reaches(a, b) && sim.reach.reaches(b, a),
     monitorField: (monitor, field) => {
       const latest = player.effects.field(monitor, field)
-      if (latest !== undefined) seen.set(`${monitor}(${field})`, key(latest))
+      if (latest !== undefined) seen.set(`${monitor}(${field})`, show(latest))
       return latest ?? monitors.field(monitor, field)
     },
   }

@@ -58,6 +58,10 @@ const mutantsTask = {
     ]
     const baseline = new Baseline(program, sources)
     const observed = checks.map(check => baseline.observed(check, { states }))
+    for (const { check, seen } of observed.filter(one => one.seen.unmet.length > 0))
+      process.stderr.write(
+        `muster: ${check.name} fails without any mutant, so the score is too low: ${seen.unmet[0]}\n`,
+      )
     return async (mutant: Mutant) => tried(mutant, baseline, observed)
   },
 } satisfies Task<Trial, Mutant, Outcome>
@@ -94,7 +98,7 @@ async function mutate(given: readonly string[], options: MutateOptions, leader?:
   for (const subject of subjects) {
     const { name } = subject
     const models = modelsFor(program, subject, options.model, stateLimit)
-    if (models.length === 0) return refuse(`no model of ${name} has an \`expect\` of at most ${stateLimit} states`)
+    if (models.length === 0) return refuse(`${name} is in no model of at most ${stateLimit} states`)
     if (isEnding()) break
     const all = mutantsOfSubject(subject, specs.sources).filter(
       one => !options.operators?.length || options.operators.includes(one.operator),

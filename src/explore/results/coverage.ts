@@ -107,7 +107,7 @@ export function neverFired({ parts, fired, model }: Space): string[] {
     operators.some((one, i) => one.operator === operator && one.at.some(node => parts.ran(node, i)))
   const unasked = world.operators.filter((one, i) => one.most > 0 && !ran(i))
   return [
-    ...unfired.map(([, name]) => `${name} never happened`),
+    ...unfired.map(([, name]) => `${name === 'crashes' && world.kills ? 'kills' : name} never happened`),
     ...scheduleLeft(parts),
     ...(model.initial && fired[kindOf.initial] === 0 ? ['`initially` allows no initial state'] : []),
     ...(world.clocks && fired[kindOf.tick] === 0 ? ['a tick never passed'] : []),
