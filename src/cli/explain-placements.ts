@@ -1,4 +1,4 @@
-import type { Placements } from '../advise/status/placements.ts'
+import type { Placements } from '../diagnose/status/placements.ts'
 import { printXml } from '../formats/cib/print-xml.ts'
 import type { Element } from '../formats/cib/xml.ts'
 import { decide } from '../policy/decide.ts'

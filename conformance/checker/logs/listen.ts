@@ -1,9 +1,9 @@
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import { setOf } from '../../../src/core/value.ts'
+import type { LoggedLine } from '../../../src/diagnose/lines.ts'
 import { type Message, messageOf } from '../../../src/formats/corosync-messages.ts'
 import { maxNodes } from '../../../src/formats/nodelist-options.ts'
 import { longestLine } from '../../../src/formats/text-lines.ts'
-import type { LoggedLine } from '../../../src/logs/lines.ts'
 import { listSignals, named, nodesOf, signals } from './signals.ts'
 
 /** A log line, translated into a signal for the monitor. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { LogLaws } from '../../../gen/totem/properties/logs.ts'
 import type { AnyMachine } from '../../../src/core/machine.ts'
-import { survey } from '../../../src/logs/survey.ts'
+import { survey } from '../../../src/diagnose/survey.ts'
 import { textOf } from '../../suites/logs/recorded.ts'
 import { judgeLogs } from './judge.ts'
 import { linesOf, logsOf, type Said } from './testing/logs.ts'

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../src/core/machine.ts'
-import { type LogText, linesOf } from '../../../src/logs/lines.ts'
+import { type LogText, linesOf } from '../../../src/diagnose/lines.ts'
 import { type HeardLine, type LogFault, type LogTally, listener } from './listen.ts'
 
 /** The logs of one node, in chronological order. */

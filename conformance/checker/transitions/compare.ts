@@ -1,5 +1,5 @@
 import type { Action } from '../../../gen/policy/state.ts'
-import { actionText, type LoggedTransition, stepText, type TransitionLog } from '../../../src/logs/transitions.ts'
+import { actionText, type LoggedTransition, stepText, type TransitionLog } from '../../../src/diagnose/transitions.ts'
 import type { Decision } from '../../../src/policy/decide.ts'
 import { fenceAction } from '../../../src/policy/graph/fencing.ts'
 import { allPrimitives, hostName, resourceAt } from '../../../src/policy/lookup.ts'

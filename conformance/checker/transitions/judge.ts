@@ -2,10 +2,11 @@
  * Checks the transitions in Pacemaker's logs: the policy engine recomputes each from its `pe-input` file, and `compare` finds the
  * differences in the planned actions, the initiated actions and their order.
  */
+
+import type { LoggedTransition, TransitionLog } from '../../../src/diagnose/transitions.ts'
 import { readNumber } from '../../../src/formats/cib/data-types.ts'
 import { childrenOf, type Element, within } from '../../../src/formats/cib/xml.ts'
 import { inputName } from '../../../src/formats/input/series.ts'
-import type { LoggedTransition, TransitionLog } from '../../../src/logs/transitions.ts'
 import { type Decision, decide } from '../../../src/policy/decide.ts'
 import { type Difference, differences } from './compare.ts'
 

@@ -1,5 +1,5 @@
-import type { Diagnosis } from '../../../src/logs/diagnosis.ts'
-import { textOf } from '../../../src/logs/incidents/answer.ts'
+import type { Diagnosis } from '../../../src/diagnose/diagnosis.ts'
+import { textOf } from '../../../src/diagnose/incidents/answer.ts'
 import { diagnosisOf } from '../posted/log-sources.ts'
 import type { Truth } from './record.ts'
 import type { Log } from './saved.ts'

@@ -1,5 +1,5 @@
-import type { Diagnosis } from '../../../src/logs/diagnosis.ts'
-import { textOf } from '../../../src/logs/incidents/answer.ts'
+import type { Diagnosis } from '../../../src/diagnose/diagnosis.ts'
+import { textOf } from '../../../src/diagnose/incidents/answer.ts'
 import type { Truth } from './record.ts'
 
 // These checks read the printed sentences, and share no code with the diagnosis.

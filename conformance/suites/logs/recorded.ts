@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import type { Random } from '../../../src/core/random.ts'
+import type { LogText } from '../../../src/diagnose/lines.ts'
 import { type LogLine, logLine } from '../../../src/formats/corosync-log.ts'
-import type { LogText } from '../../../src/logs/lines.ts'
 import { nodesOf } from '../../checker/logs/signals.ts'
 import type { NodeLogs } from '../../checker/logs/source.ts'
 

@@ -1,4 +1,4 @@
-import { diagnosed } from '../../../src/logs/testing/diagnosed.ts'
+import { diagnosed } from '../../../src/diagnose/testing/diagnosed.ts'
 
 /**
  * Returns the false statements and the omissions in the diagnosis of the scheduler's log. `summary` is the transition as crm_simulate

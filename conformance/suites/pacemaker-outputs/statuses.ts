@@ -1,4 +1,4 @@
-import { troublesIn } from '../../../src/advise/status/status.ts'
+import { troublesIn } from '../../../src/diagnose/status/status.ts'
 import type { Cluster, Instance } from './cluster.ts'
 
 /** A statement of a diagnosis, and whether it is true. `own` has the instances of the resource in the group `name`. */

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { NodeId } from '../../../src/core/machine.ts'
-import { diagnose } from '../../../src/logs/diagnosis.ts'
+import { diagnose } from '../../../src/diagnose/diagnosis.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { logSourcesIn } from './log-sources.ts'
 import { reportedCases } from './reported.ts'

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
-import { type Diagnosis, diagnose } from '../../../src/logs/diagnosis.ts'
-import { survey } from '../../../src/logs/survey.ts'
-import { separately, type Teller, tellersOf } from '../../../src/logs/tellers.ts'
+import { type Diagnosis, diagnose } from '../../../src/diagnose/diagnosis.ts'
+import { survey } from '../../../src/diagnose/survey.ts'
+import { separately, type Teller, tellersOf } from '../../../src/diagnose/tellers.ts'
 
 /** Reads the logs of one cluster, gzipped or not, and groups them by the node that wrote them. */
 export async function logSourcesIn(files: readonly string[]): Promise<readonly Teller[]> {

@@ -1,6 +1,6 @@
 import type { CibCheck } from '../../advise/cib/check.ts'
-import { splitAmong, statusText, troublesIn, verdictOf } from '../../advise/status/status.ts'
-import type { StatusText, Trouble } from '../../advise/status/trouble.ts'
+import { splitAmong, statusText, troublesIn, verdictOf } from '../../diagnose/status/status.ts'
+import type { StatusText, Trouble } from '../../diagnose/status/trouble.ts'
 import type { Verdict } from '../../explore/results/report.ts'
 import { isMonitorXml, looksLikeStatusPart } from '../../formats/cib/recognise.ts'
 import { outputIn } from '../../formats/input/decoded.ts'

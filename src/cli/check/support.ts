@@ -1,4 +1,4 @@
-import { statusText, troublesIn, verdictOf } from '../../advise/status/status.ts'
+import { statusText, troublesIn, verdictOf } from '../../diagnose/status/status.ts'
 import { contentsOf } from '../../formats/input/archive.ts'
 import { textIn } from '../../formats/input/decoded.ts'
 import { bytesOf } from '../../formats/input/files.ts'

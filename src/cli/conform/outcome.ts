@@ -1,8 +1,8 @@
 import { replaysOf } from '../../../conformance/checker/transitions/judge.ts'
-import { causesOf } from '../../logs/replay/causes.ts'
-import type { SavedDecision } from '../../logs/replay/inputs.ts'
-import type { Outcome } from '../../logs/replay/replay.ts'
-import type { TransitionLog } from '../../logs/transitions.ts'
+import { causesOf } from '../../diagnose/replay/causes.ts'
+import type { SavedDecision } from '../../diagnose/replay/inputs.ts'
+import type { Outcome } from '../../diagnose/replay/replay.ts'
+import type { TransitionLog } from '../../diagnose/transitions.ts'
 import { Intractable } from '../../policy/intractable.ts'
 import { openCib } from '../shared/load-cib.ts'
 

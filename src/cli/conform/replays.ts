@@ -1,12 +1,12 @@
 import path from 'node:path'
+import type { Diagnosis } from '../../diagnose/diagnosis.ts'
+import { decisionOf, withOutcome } from '../../diagnose/replay/inputs.ts'
+import type { Outcome, ReplayedAnswer } from '../../diagnose/replay/replay.ts'
+import type { Teller } from '../../diagnose/tellers.ts'
+import { type TransitionLog, transitionsIn } from '../../diagnose/transitions.ts'
 import { contentsOf } from '../../formats/input/archive.ts'
 import { statsOf } from '../../formats/input/files.ts'
 import { inputName, isSavedInput } from '../../formats/input/series.ts'
-import type { Diagnosis } from '../../logs/diagnosis.ts'
-import { decisionOf, withOutcome } from '../../logs/replay/inputs.ts'
-import type { Outcome, ReplayedAnswer } from '../../logs/replay/replay.ts'
-import type { Teller } from '../../logs/tellers.ts'
-import { type TransitionLog, transitionsIn } from '../../logs/transitions.ts'
 
 /** Further sources of pe-input files, in addition to the folders of the logs. */
 export interface InputSources {

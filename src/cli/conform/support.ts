@@ -1,8 +1,8 @@
 import { exitCodes } from '../../../conformance/checker/traces/judgement.ts'
+import { sieved } from '../../diagnose/sieve.ts'
 import { archiveLimits, contentsOf, isArchive, isFolder } from '../../formats/input/archive.ts'
 import { inputName, isSavedInput } from '../../formats/input/series.ts'
 import { type SupportKind, supportKind } from '../../formats/input/support.ts'
-import { sieved } from '../../logs/sieve.ts'
 import { refuse } from '../shared/refuse.ts'
 import type { InputSources } from './replays.ts'
 

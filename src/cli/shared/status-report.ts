@@ -1,4 +1,4 @@
-import { statusText, troublesIn } from '../../advise/status/status.ts'
+import { statusText, troublesIn } from '../../diagnose/status/status.ts'
 import { outputIn } from '../../formats/input/decoded.ts'
 import { headOf } from '../../formats/input/files.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { factIn } from '../../logs/facts/match.ts'
+import { factIn } from '../../diagnose/facts/match.ts'
 import { keyWatch } from './key-watch.ts'
 
 function warningsFor(seconds, arrivalAt) {
