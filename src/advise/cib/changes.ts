@@ -12,6 +12,8 @@ export interface Change {
   readonly text: string
   /** The ids of the affected elements. */
   readonly ids: readonly string[]
+  /** The meta-attribute of a resource that it sets, if any. */
+  readonly sets?: string
   readonly apply: (scope: Scope) => Scope
 }
 
@@ -52,9 +54,10 @@ export function addConstraint(text: string, name: string, attributes: Element['a
 
 /** Sets a meta-attribute of a resource, and removes the existing values from it and its members. */
 export function setMeta(id: string, name: string, value: string): CibEdit {
-  return editSection(`set ${name}=${value} for ${id}`, [id], 'resources', all =>
+  const edit = editSection(`set ${name}=${value} for ${id}`, [id], 'resources', all =>
     all.map(one => (one.attributes.id === id ? { ...one, children: overridden(one.children, one, name, value) } : one)),
   )
+  return { ...edit, sets: name }
 }
 
 export function setResourceDefault(name: string, value: string): CibEdit {

@@ -10,8 +10,8 @@
  */
 
 import { schedule } from '../../../gen/policy/scheduler.ts'
-import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { Verdict } from '../../explore/results/report.ts'
+import type { CibDiagnostic } from '../../formats/cib/assumption.ts'
 import { repeatedIds } from '../../formats/cib/repeated-ids.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
@@ -19,7 +19,6 @@ import { limitationsOf } from '../../policy/support/limitations.ts'
 import { count } from '../../report/check-text.ts'
 import { bySeverity } from '../../report/severity.ts'
 import type { Accepted } from '../corosync/accepted.ts'
-import { agentManaged } from './agent-managed.ts'
 import { constraintFindings } from './constraints.ts'
 import { contradictionFindings } from './contradictions.ts'
 import { type CibFinding, finding } from './finding.ts'
@@ -70,7 +69,7 @@ export interface CibOptions extends Bounds {
 export async function checkCib(
   file: string,
   root: Element,
-  diagnostics: readonly Diagnostic[],
+  diagnostics: readonly CibDiagnostic[],
   options: CibOptions,
 ): Promise<CibCheck> {
   const document = documentOf(root, options.now)
@@ -81,7 +80,7 @@ export async function checkCib(
   const subject = new Subject(document)
   const misspelt = read.flatMap(one => (one.property === 'defined' ? (one.names ?? []) : []))
   // Skip the early overview, so that a warning about a misspelt name comes before the placement that it distorts.
-  const isStatusOnly = diagnostics.some(({ message }) => message.startsWith('a status shows no constraints'))
+  const isStatusOnly = diagnostics.some(({ assumed }) => assumed === 'constraints')
   const { found, stopped, ...search } = await explore(
     subject,
     misspelt.length > 0 || isStatusOnly ? { ...options, early: () => {} } : options,
@@ -104,7 +103,6 @@ export async function checkCib(
     // Notes would mostly be about the effects of the misspelling.
     .filter(one => misspelt.length === 0 || one.severity !== 'note')
     .filter(one => !wordsIn(one.remedy ?? '').some(word => misspelt.includes(word)))
-    .map(one => keepAgentConstraints(one, subject))
   const { findings, outdated } = withAccepted([...read, ...advised, ...unsupportedFindings(root)], options.accepted)
   const reasons = [
     ...(explored.searched < options.faults
@@ -128,14 +126,6 @@ function limitHint(limit: boolean | string): string {
 
 function wordsIn(text: string): readonly string[] {
   return text.split(/[\s,;:]+/)
-}
-
-/** Replaces the advice to remove a constraint if an agent wrote that constraint. */
-function keepAgentConstraints(one: CibFinding, subject: Subject): CibFinding {
-  if (!one.remedy?.startsWith('remove ')) return one
-  const [managed] = wordsIn(one.remedy).flatMap(word => agentManaged(word, subject) ?? [])
-  if (!managed || managed.attribute !== undefined) return one
-  return { ...one, meaning: `${one.meaning} ${managed.explanation}`, remedy: managed.advice }
 }
 
 async function explore(subject: Subject, options: CibOptions) {
@@ -203,12 +193,11 @@ function withAccepted(
 }
 
 /** Converts a parser diagnostic. A reference to an undefined id (CB005) is an error, because Pacemaker would reject the file. */
-function readFinding({ code, message, hint, span }: Diagnostic): CibFinding {
-  if (code === 'CB013')
-    return { ...finding('warning', 'defined', [span.line], `${message}.`, hint), names: wordsIn(message).slice(0, 1) }
+function readFinding({ code, message, hint, span, assumed, names = [] }: CibDiagnostic): CibFinding {
+  if (code === 'CB013') return { ...finding('warning', 'defined', [span.line], `${message}.`, hint), names }
   return code === 'CB005'
     ? finding('error', 'valid', [span.line], `Pacemaker rejects this CIB: ${message}.`, hint ?? 'remove the constraint')
-    : finding('note', 'read', [span.line], `${message}.`, hint)
+    : { ...finding('note', 'read', [span.line], `${message}.`, hint), ...(assumed && { assumed }) }
 }
 
 /** Finds duplicate ids, for which Pacemaker rejects a configuration. */

@@ -1,3 +1,4 @@
+import type { Assumed } from '../../formats/cib/assumption.ts'
 import type { Severity } from '../../lang/tree.ts'
 import { listed } from '../../report/check-text.ts'
 
@@ -50,6 +51,8 @@ export interface CibFinding {
   readonly schedule: readonly string[]
   /** All affected resources or nodes. `meaning` may name only some of them. */
   readonly names?: readonly string[]
+  /** What the reader of a text has assumed, if the finding reports that. */
+  readonly assumed?: Assumed
   /** The user's reason for accepting the finding, which then does not count for the verdict. */
   readonly accepted?: string
 }

@@ -18,8 +18,22 @@ import type { Subject } from './subject.ts'
 
 type Settings = ReadonlyMap<string, Setting>
 
+/** A setting without effect. `what` names the option or its value, and `owner` the place in which it is set. */
+interface Ignored {
+  readonly what: string
+  readonly owner: string
+  readonly line: number
+  readonly remedy: string
+}
+
+export function ignoredFindings(subject: Subject): readonly CibFinding[] {
+  return ignoredIn(subject).map(({ what, owner, line, remedy }) =>
+    finding('warning', 'known', [line], `Pacemaker ignores ${what} in ${owner}.`, remedy),
+  )
+}
+
 /** Finds options that Pacemaker silently ignores: misspelt, obsolete or misplaced ones, and those with invalid values. */
-export function ignoredFindings({ document, options, defaults, resources }: Subject): readonly CibFinding[] {
+export function ignoredIn({ document, options, defaults, resources }: Subject): readonly Ignored[] {
   const opDefaults = within(document.configuration, 'op_defaults')
   return [
     ...unknown(options, clusterOptions, 'the cluster'),
@@ -45,10 +59,7 @@ export function ignoredFindings({ document, options, defaults, resources }: Subj
 }
 
 /** Checks values that an operator is about to set: the meta-attributes of `resource` if given, or else cluster properties. */
-export function ignoredAmong(
-  values: Readonly<Record<string, string | null>>,
-  resource?: string,
-): readonly CibFinding[] {
+export function ignoredAmong(values: Readonly<Record<string, string | null>>, resource?: string): readonly Ignored[] {
   const given = new Map(
     Object.entries(values).flatMap(([name, value]) => (value === null ? [] : [[name, { value, line: 0 }]])),
   )
@@ -60,12 +71,12 @@ export function ignoredAmong(
 }
 
 /** Words a finding for the operator of a Muster cluster. */
-export function ignoredText({ meaning, remedy }: CibFinding): string {
-  return `${meaning.replace(/^Pacemaker/, 'The scheduler').slice(0, -1)}: ${remedy}.`
+export function ignoredText({ what, owner, remedy }: Ignored): string {
+  return `The scheduler ignores ${what} in ${owner}: ${remedy}.`
 }
 
 /** Agents' parameters have no hyphens, so a hyphenated one that is named like a meta-attribute is misplaced. */
-function ofResource(one: ConfiguredResource, parameters: Settings): readonly CibFinding[] {
+function ofResource(one: ConfiguredResource, parameters: Settings): readonly Ignored[] {
   return [
     ...unknown(one.meta, metaOptions, one.id),
     ...misplaced(
@@ -83,16 +94,16 @@ function ofResource(one: ConfiguredResource, parameters: Settings): readonly Cib
   ]
 }
 
-function ignored(what: string, owner: string, line: number, remedy: string): CibFinding {
-  return finding('warning', 'known', [line], `Pacemaker ignores ${what} in ${owner}.`, remedy)
+function ignored(what: string, owner: string, line: number, remedy: string): Ignored {
+  return { what, owner, line, remedy }
 }
 
-function misplaced(given: Settings, test: (name: string) => boolean, owner: string, remedy: string): CibFinding[] {
+function misplaced(given: Settings, test: (name: string) => boolean, owner: string, remedy: string): Ignored[] {
   return [...given].flatMap(([name, { line }]) => (test(name) ? ignored(name, owner, line, remedy) : []))
 }
 
 /** Finds invalid values and unknown names. Users may store their own attributes, so only a name close to an option is reported. */
-function unknown(given: Settings, known: ReadonlySet<string>, owner: string): CibFinding[] {
+function unknown(given: Settings, known: ReadonlySet<string>, owner: string): Ignored[] {
   return [...given].flatMap(([name, { value, line }]) => {
     if (known.has(name)) {
       const expected = expectedOf(name, value.toLowerCase())

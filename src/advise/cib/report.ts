@@ -11,8 +11,7 @@ const maxShown = { nodes: 32, actions: 8, alike: 5, lines: 4 }
 const needsConfiguration =
   'what the cluster does next depends on its configuration: check the output of cibadmin --query'
 
-const isAssumption = ({ property, severity, meaning }: CibFinding): boolean =>
-  property === 'read' && severity === 'note' && /assum/.test(meaning)
+const isAssumption = ({ assumed }: CibFinding): boolean => assumed !== undefined && assumed !== 'latest-status'
 
 /** The text report, within 100 columns. For a file that Pacemaker rejects, it has one line per error. */
 export function cibText(
@@ -37,7 +36,7 @@ export function cibText(
   // If the status shows errors, a prediction from default settings would mislead.
   const troubled = overview.assumed && now.some(one => one.severity === 'error')
   // Every predicted recovery depends on the assumptions about fencing, so those are printed in full.
-  const isPrinted = (one: CibFinding) => !isAssumption(one) || (!troubled && one.meaning.includes('fence device'))
+  const isPrinted = (one: CibFinding) => !isAssumption(one) || (!troubled && one.assumed === 'fencing')
   const findings = overview.assumed ? all.filter(isPrinted) : all
   const predicted = overviewShown ? [] : troubled ? [needsConfiguration] : overviewText(overview)
   const assumptions = overview.assumed && !troubled ? all.filter(isAssumption).length : 0

@@ -89,7 +89,7 @@ function disturbed(
     }
   }
   const restarts = (names: readonly string[]) => `${namesWithVerb(names, 'restarts', 'restart')} although healthy`
-  return change?.text.includes('interleave=')
+  return change?.sets === 'interleave'
     ? {
         property: 'interleaved',
         severity: 'warning',

@@ -67,7 +67,7 @@ async function checkedCib(file: string, options: Options, watch: Watch) {
   if (typeof check === 'string') return check
   if (!opened.root || !check.explored) return { check, cib: undefined }
   const subject = new Subject(documentOf(opened.root, Math.floor(Date.now() / 1000)))
-  const listsNodes = !opened.diagnostics.some(one => one.message.includes('does not list the nodes'))
+  const listsNodes = !opened.diagnostics.some(one => one.assumed === 'nodes')
   return { check, cib: { file, subject, listsNodes } satisfies ClusterCib }
 }
 

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
+import type { CibDiagnostic } from '../../formats/cib/assumption.ts'
 import { readCib } from '../../formats/cib/read-cib.ts'
 import { isXml } from '../../formats/cib/recognise.ts'
 import { masked } from '../../formats/cib/secrets.ts'
@@ -15,7 +16,7 @@ import { print } from '../../specs/print.ts'
 
 interface Loaded {
   readonly text: string
-  readonly diagnostics: readonly Diagnostic[]
+  readonly diagnostics: readonly CibDiagnostic[]
   /** The text for stderr: the rendered diagnostics, or the reason why the file cannot be read. */
   readonly findings: string
 }

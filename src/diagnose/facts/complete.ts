@@ -1,125 +1,38 @@
 import { sequenceOf } from '../../formats/corosync-messages.ts'
-import { groupedBy } from '../grouped.ts'
-import { areLoggedTogether, type Fact, type FactKind, minute, type Stated, second, unnamedHost } from './fact.ts'
+import { corrected } from './corrections.ts'
+import { areLoggedTogether, type Fact, type FactKind, minute, type Stated, second } from './fact.ts'
 import { withDaemonLosses } from './process-groups.ts'
-import { asFailure, mayBeCounted, withImpliedCleanups, withoutRecalled, withRecordsInEffect } from './records.ts'
+import { asFailure, withImpliedCleanups, withoutRecalled, withRecordsInEffect } from './records.ts'
 import { withStorageEnds } from './storage.ts'
 import { withForgottenHealth, withImpliedResets } from './switches.ts'
 import { withUnitErrors } from './units.ts'
 
-const tellsOfFailure = /^(?:operation-failed|operation-timeout|failure-on-record|banned)$/
+type Pass = (facts: readonly Fact[], ids: ReadonlyMap<number, string>) => readonly Fact[]
 
-const isOwnLoss = ({ reason = '' }: Fact): boolean => reason.startsWith("We're not part of the cluster")
+/** Each pass works on the result of the one before it. */
+const passes: readonly Pass[] = [
+  withoutSecondStarts,
+  withImpliedResets,
+  withForgottenHealth,
+  withRestarts,
+  withStorageEnds,
+  withoutPassingRefusals,
+  withRingChanges,
+  withImpliedFencings,
+  withDaemonLosses,
+  facts => facts.flatMap(asFailure),
+  withImpliedResults,
+  withoutRelayed,
+  withoutRecalled,
+  withRecordsInEffect,
+  withImpliedCleanups,
+  withUnitErrors,
+  corrected,
+]
 
-/** Adds the facts that the rings imply, and corrects those whose meaning depends on other lines. The facts are in time order. */
-export function completed(given: readonly Fact[], ids: ReadonlyMap<number, string>): Fact[] {
-  const implied = withImpliedFencings(
-    withRingChanges(
-      withoutPassingRefusals(
-        withStorageEnds(withRestarts(withForgottenHealth(withImpliedResets(withoutSecondStarts(given))))),
-      ),
-      ids,
-    ),
-  )
-  const results = withoutRecalled(withoutRelayed(withImpliedResults(withDaemonLosses(implied).flatMap(asFailure))))
-  const facts = withUnitErrors(withImpliedCleanups(withRecordsInEffect(results)))
-  const byKind = groupedBy(facts, ({ kind }) => kind)
-  const near = (kind: FactKind, { at }: Fact, from: number, until: number): Fact[] =>
-    (byKind.get(kind) ?? []).filter(one => one.at >= at + from && one.at <= at + until)
-  /** The hosts that have logged quorum since their last start. */
-  const quorate = new Set<string>()
-  /** The joins of the hosts that have not met another node since. */
-  const alone = new Map<string, Fact>()
-  const startedAt = new Map<string, number>()
-  const resources = new Set(facts.flatMap(one => (isJoined(one) ? [] : (one.resource ?? []))))
-  const failures = groupedBy(
-    facts.filter(one => tellsOfFailure.test(one.kind)),
-    one => one.resource,
-  )
-  const running = new Set(byKind.get('running')?.map(({ resource }) => resource))
-  return facts.flatMap((one): Fact | Fact[] => {
-    const { kind, program, host, node, resource, action } = one
-    // A fail count is an effect, and is repeated when a node joins. It is of use only where no other line has the failure.
-    if (kind === 'failure-counted')
-      return failures.get(resource)?.some(other => mayBeCounted(other, one))
-        ? []
-        : { ...one, kind: 'failure-on-record', action: action ?? 'operation' }
-    const isOfOther = (join: Fact) => join.node !== join.host && [join.node, join.host].includes(node)
-    const isSame = (other: Fact) => other.resource === resource && other.action === action && other.host === host
-    if (kind === 'quorum-gained') quorate.add(host)
-    if (kind === 'started' || kind === 'boot') quorate.delete(host)
-    if (kind === 'started') startedAt.set(host, one.at)
-    // Pacemaker and Muster log the same line when they start without quorum as when they lose it.
-    if (kind === 'quorum-lost' && !/^(?:corosync|pmxcfs)$/.test(program) && !quorate.has(host))
-      return near('node-lost', one, -minute, second).some(
-        lost => lost.host === host && lost.at > (startedAt.get(host) ?? -Infinity),
-      )
-        ? one
-        : { ...one, kind: 'inquorate' }
-    // Only the node that has carried out a fencing logs it without a name.
-    if (kind === 'fenced' && program === 'muster') return { ...one, by: one.by ?? host }
-    // Muster names a requested shutdown of another node only as the reason of a decision.
-    if (kind === 'planned' && one.why?.endsWith(' is shutting down')) {
-      const { told, at, order } = one
-      return [{ kind: 'node-shutdown', node: one.why.replace(/ .*/, ''), program, host, told, at, order }, one]
-    }
-    // The same holds for a resource that is active on several nodes.
-    if (kind === 'planned' && one.why?.startsWith('it is active on '))
-      return [{ ...one, kind: 'active-twice', count: `${one.why.split(' and ').length}` }, one]
-    // Under the shutdown policy `migrate`, Proxmox VE itself puts a node into maintenance.
-    if (kind === 'attribute' && program === 'pve-ha-crm' && one.value === 'true')
-      return near('node-shutdown', one, -minute, 0).some(stop => stop.node === node) ? [] : one
-    // The fencer logs these for a ban of a clone's member, which the scheduler obeys.
-    if (
-      program === 'pacemaker-fenced' &&
-      /^(?:Ignoring constraint 'cli-|No template or tag named)/.test(one.reason ?? '')
-    )
-      return []
-    // Every node logs the change of a resource's setting.
-    if (kind === 'attribute' && resource) return { ...one, node: 'the cluster' }
-    // Two updates within one second are refused too, and a small step of the clock soon passes.
-    if (kind === 'clock-behind') return (Number(one.count) - Number(one.value)) * second > minute ? one : []
-    // A node logs itself as a member also if it is alone. It has joined the cluster only when it meets another.
-    if (kind === 'node-joined' && node === host && !near(kind, one, -5 * second, 0).some(isOfOther)) {
-      alone.set(host, one)
-      return []
-    }
-    const own = kind === 'node-joined' && alone.get(host)
-    if (own && alone.delete(host) && one.at - own.at <= minute) return [{ ...own, told: one.told, at: one.at }, one]
-    // A node may log itself as lost when it stops.
-    if (kind === 'node-lost' && node === host) return []
-    // Without the name of the host, only the next error tells that.
-    if (kind === 'node-lost' && host === unnamedHost && near('error', one, 0, second).some(isOwnLoss)) return []
-    if (isJoined(one)) {
-      const split = withoutNodePrefix(one, resources)
-      // The controller may repeat the output of an operation that has succeeded.
-      const results = near('operation-failed', one, -second, second)
-      return kind === 'agent-error' || results.some(other => other.resource === split.resource) ? split : []
-    }
-    // A probe that finds its resource stopped may print errors. The controller repeats them, and the output of a promoted instance.
-    if (kind === 'agent-output' && action === 'monitor' && running.has(resource) && !failures.has(resource)) return []
-    if (kind === 'agent-output' && program === 'pacemaker-controld')
-      return failures.get(resource)?.some(other => isSame(other) && Math.abs(other.at - one.at) <= second) ? one : []
-    // Agents print to standard error when they succeed, too.
-    if (kind === 'agent-output') return near('operation-done', one, -second, 2 * second).some(isSame) ? [] : one
-    // The controller's lines about a failure do not say that the action was an unfencing.
-    if (/^(?:fence-failed|fence-given-up|no-device)$/.test(kind)) {
-      const has = (wanted: FactKind, span: number) =>
-        near(wanted, one, -span, second).some(other => other.node === node)
-      if (has('unfence-failed', second) && !has('fence-requested', 5 * minute) && !has('fence-wanted', 5 * minute))
-        return []
-    }
-    // Pacemaker also logs that it found no device when all have failed, and before it relies on the watchdog.
-    if (kind === 'no-device') {
-      const others = [...near('device-failed', one, -minute / 2, second), ...near('fence-awaited', one, 0, 2 * second)]
-      return others.some(other => other.node === node) ? [] : one
-    }
-    // The executor names no node, and the host's name need not be that of the node. The controller's result has it.
-    if (!/^(?:lrmd|pacemaker-execd)$/.test(program) || !/^operation-(?:timeout|failed)$/.test(kind)) return one
-    const results = near(kind, one, 0, 2 * second).filter(other => other.program !== program && isSame(other))
-    const [only, another] = new Set(results.map(other => other.node))
-    return only && !another ? { ...one, node: only } : one
-  })
+/** Adds the facts that other facts imply, and corrects those whose meaning depends on other lines. The facts are in time order. */
+export function completed(given: readonly Fact[], ids: ReadonlyMap<number, string>): readonly Fact[] {
+  return passes.reduce((facts, pass) => pass(facts, ids), given)
 }
 
 /** A second corosync on a host ends at once, and the first keeps running. */
@@ -222,28 +135,6 @@ function withoutPassingRefusals(facts: readonly Fact[]): Fact[] {
     if (kind === 'unsynchronised' && !synced.has(host)) lasting.set(host, (lasting.get(host) ?? new Set()).add(fact))
   }
   return facts.filter(one => one.kind !== 'unsynchronised' || lasting.get(one.host)?.has(one))
-}
-
-/** Whether the line of a fact has `NODE-RESOURCE`, which was split at the first hyphen into `value` and `resource`. */
-function isJoined({ kind, value }: Fact): boolean {
-  return (kind === 'agent-error' || kind === 'agent-output') && value !== undefined
-}
-
-/** Splits `NODE-RESOURCE` by the host's name or by a resource of other lines. If neither decides, the name stays whole. */
-function withoutNodePrefix({ value = '', ...fact }: Fact, resources: ReadonlySet<string>): Fact {
-  const whole = `${value}-${fact.resource}`
-  const splits = [...whole.matchAll(/-/g)].map(({ index }) => ({
-    node: whole.slice(0, index),
-    resource: whole.slice(index + 1),
-  }))
-  const short = (name: string) => name.replace(/\..*/, '')
-  const ofHost = splits.filter(({ node }) => short(node) === short(fact.host))
-  const possible = ofHost.length > 0 ? ofHost : splits
-  const split =
-    possible.find(({ resource }) => resources.has(resource)) ??
-    ofHost[0] ??
-    (splits.length === 1 ? splits[0] : undefined)
-  return { ...fact, resource: split?.resource ?? whole }
 }
 
 /** More rings than this in a row, with the same members, count as flapping. */

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/machine.ts'
 import { isNamedLikeFenceDevice } from '../meanings/agent-results.ts'
 import type { Explanation } from '../meanings/lookup.ts'
-import type { Topic } from '../status/trouble.ts'
+import type { Problem, Topic } from '../status/trouble.ts'
 import type { Told } from '../told.ts'
 
 /** The details of a fact, as its line has them. A wording captures them in groups of these names. */
@@ -99,6 +99,9 @@ export interface Fact extends Details {
   readonly explanation?: Explanation
   /** What a problem of a status is about. */
   readonly topic?: Topic
+  readonly problem?: Problem
+  /** The kind of reason that `why` gives for a decision. */
+  readonly cause?: DecisionCause
   /** The fact is of a status, and the logs have changes after its time. */
   readonly outdated?: true
   /** The fact is of a status, and another output or the logs show a recovery that may be later. */
@@ -123,6 +126,11 @@ export interface Fact extends Details {
   readonly tail?: string
 }
 
+/** Why Muster's scheduler has moved or stopped a resource. A `command` is a move or a ban. */
+export type DecisionCause =
+  | ('shutdown' | 'standby' | 'no-quorum' | 'command' | 'disabled' | 'deleted')
+  | ('failure' | 'on-fail-standby' | 'on-fail-stop' | 'active-twice' | 'dependency' | 'dependency-unplaced')
+
 /** A ring as one node logged it. A field is absent if its line is. */
 export interface Ring {
   id?: string
@@ -136,7 +144,8 @@ export interface Ring {
 }
 
 /** A fact before it is given its line. */
-export type Stated = Partial<Details> & Pick<Fact, 'kind' | 'ring' | 'tail' | 'explanation' | 'topic' | 'isOfClone'>
+export type Stated = Partial<Details> &
+  Pick<Fact, 'kind' | 'ring' | 'tail' | 'explanation' | 'topic' | 'problem' | 'cause' | 'isOfClone'>
 
 /** A message pattern and its kind of fact. The first that matches a line applies; one without a kind marks the line as routine. */
 export type Wording = readonly [kind: FactKind | undefined, pattern: RegExp, fixed?: Partial<Details>]

@@ -9,7 +9,7 @@ import { booth } from './wordings/booth.ts'
 import { corosync, routine } from './wordings/corosync.ts'
 import { dlm } from './wordings/dlm.ts'
 import { iscsi, kernel, supervisor, systemd, timeService } from './wordings/kernel.ts'
-import { muster } from './wordings/muster.ts'
+import { decisionDetails, muster } from './wordings/muster.ts'
 import { pacemaker, pacemakerd } from './wordings/pacemaker.ts'
 import { earlyPacemaker, pluginFactIn } from './wordings/pacemaker-early.ts'
 import { proxmox, proxmoxServices } from './wordings/proxmox.ts'
@@ -117,7 +117,8 @@ function wordedFact({ program, said, level }: ProgramLine, brief: string, detail
       [groups.node, groups.to, groups.by].find(name => name && said.endsWith(name)),
     )
     for (const name in groups) capture(name, groups[name])
-    return { ...stated, kind }
+    const isDecision = program === 'muster' && (kind === 'planned' || kind === 'unplaced')
+    return { ...stated, kind, ...(isDecision && decisionDetails(stated.why ?? '')) }
   }
   const kind = level ?? (errors === 'worded' && complaint.test(said) ? 'error' : undefined)
   if (!kind || brief === '' || errors === 'ignored' || (kind === 'warning' && errors !== 'stated')) return undefined

@@ -2,7 +2,6 @@ import { groupedBy } from '../grouped.ts'
 import { constraintTroubles } from '../status/constraints.ts'
 import { healthyReplicas } from '../status/drbd-volumes.ts'
 import { failedAction } from '../status/failed-action.ts'
-import { staysStopped } from '../status/failures.ts'
 import { messageTroubles } from '../status/messages.ts'
 import { type Placements, withPlacements } from '../status/placements.ts'
 import { connectionsIn } from '../status/qdevice.ts'
@@ -11,7 +10,7 @@ import { splitIn } from '../status/split.ts'
 import { statusLinesOf, troublesIn } from '../status/status.ts'
 import { isSameCluster, latestView, presentViews } from '../status/succession.ts'
 import { withLaterCommands } from '../status/transcript.ts'
-import { contradicted, type Place, type StatusText, type Trouble } from '../status/trouble.ts'
+import { contradicted, type Place, problemOf, type StatusText, type Trouble } from '../status/trouble.ts'
 import { unitsIn } from '../status/units.ts'
 import { isAiling, isPromoted, isStopped, isUnmonitored, pendingOf, type View, viewsOf } from '../status/view.ts'
 import { placeOf } from '../told.ts'
@@ -36,7 +35,7 @@ export function presentFacts({ statuses = [], configurations = [], placements = 
   })
   const configured = configurationFacts(configurations)
   // DRBD's constraint is the cause of what a status shows of its resource, so it ranks first.
-  const causes = configured.filter(({ reason }) => statuses.length > 0 && reason?.includes('(drbd-fence-by-handler'))
+  const causes = configured.filter(({ problem }) => statuses.length > 0 && problem?.kind === 'drbd-constraint')
   return [
     ...causes,
     ...statusFacts(statuses, placements),
@@ -72,8 +71,8 @@ function statusFacts(texts: readonly StatusText[], placements: Placements): Fact
     return state.startsWith('offline') ? fact(at, { kind: 'node-offline', node }) : []
   })
   // Without --inactive, only its failure shows that an instance of a clone is stopped.
-  const omitted = shown.flatMap(({ resource, meaning, ...at }) =>
-    resource && meaning.includes(staysStopped) ? fact(at, { kind: 'not-running', resource, reason: 'stopped' }) : [],
+  const omitted = shown.flatMap(({ resource, kind, ...at }) =>
+    resource && kind === 'instance-barred' ? fact(at, { kind: 'not-running', resource, reason: 'stopped' }) : [],
   )
   const standbys = [...(view?.nodes ?? [])].flatMap(([node, { state }]) => (state.includes('standby') ? node : []))
   const stopped = groupedBy(view?.instances.filter(isStopped) ?? [], ({ resource }) => resource)
@@ -187,10 +186,11 @@ function configurationFacts(texts: readonly StatusText[]): Fact[] {
   return [...stated, ...leftovers]
 }
 
-function reported({ meaning, severity, next, resource, time, topic }: Trouble): Stated {
+function reported({ meaning, severity, next, resource, time, topic, ...data }: Trouble): Stated {
   return {
     kind: 'reported',
     reason: meaning,
+    problem: problemOf(data),
     value: severity,
     ...(next && { why: next }),
     ...(resource && { resource }),

@@ -1,4 +1,5 @@
 import { distinctBy, groupedBy } from '../grouped.ts'
+import { hasKind, type ProblemKind } from '../status/trouble.ts'
 import { clockFor, offsetsOf } from './clock.ts'
 import { completed } from './complete.ts'
 import { type Fact, type FactKind, isMarker, minute, second } from './fact.ts'
@@ -55,30 +56,29 @@ function onEachHost(shown: Fact, past: readonly Fact[]): Fact | Fact[] {
 }
 
 /** The problems of a status that logs can show as ended, each with the kinds of facts that begin and end it. */
-const reversible: readonly (readonly [problem: RegExp, bad: FactKind, good: FactKind])[] = [
-  [/lacks DRBD's own quorum|^DRBD .* has suspended its I\/O/, 'replica-unusable', 'replica-quorate'],
-  [/^DRBD .* (?:waits for|is StandAlone|is in the connection state)/, 'peer-disconnected', 'peer-connected'],
-  [/^Link .* is down|^Ring \d+ is faulty/, 'link-down', 'link-up'],
-  [/^No quorum|^The partition of \S+ has no quorum/, 'quorum-lost', 'quorum-gained'],
-  [/^Quorate, but only| is unclean: .* It left without/, 'node-lost', 'node-joined'],
+const reversible: readonly (readonly [problems: readonly ProblemKind[], bad: FactKind, good: FactKind])[] = [
+  [['drbd-blocked'], 'replica-unusable', 'replica-quorate'],
+  [['drbd-standalone', 'drbd-disconnected'], 'peer-disconnected', 'peer-connected'],
+  [['link-down'], 'link-down', 'link-up'],
+  [['inquorate'], 'quorum-lost', 'quorum-gained'],
+  [['votes-missing', 'lost'], 'node-lost', 'node-joined'],
 ]
 
 /** A status without a time may be from the middle of an incident. Its problem may be over if the logs end with the recovery from one. */
 function doubtedBy(past: readonly Fact[]): (shown: Fact) => Fact {
-  const ended = reversible.flatMap(([problem, bad, good]) => {
+  const ended = reversible.flatMap(([problems, bad, good]) => {
     const relevant = past.filter(({ kind }) => kind === bad || kind === good)
     const partOf = ({ name, value }: Fact) =>
       bad === 'link-down' ? name : bad === 'peer-disconnected' ? value : undefined
     const histories = [...groupedBy(relevant, one => `${one.node} ${partOf(one)}`).values()]
     const cured = histories.filter(facts => facts.at(-1)?.kind === good && facts.some(({ kind }) => kind === bad))
-    return cured.flatMap(([first]) => (first ? { problem, part: partOf(first) } : []))
+    return cured.flatMap(([first]) => (first ? { problems, part: partOf(first) } : []))
   })
   return shown => {
-    const { kind, at, topic, reason = '' } = shown
+    const { kind, at, topic, problem } = shown
     // The status must name the link or the peer that has recovered.
-    const named = reason.replace(/ to node .*/, '').split(/[,.]? /)
-    const isMeant = ({ problem, part }: (typeof ended)[number]) =>
-      problem.test(reason) && (!part || named.includes(part))
+    const isMeant = ({ problems, part }: (typeof ended)[number]) =>
+      hasKind(problem, ...problems) && (!part || problem?.names?.includes(part))
     const isEnded = kind === 'reported' && Number.isNaN(at) && ended.some(isMeant)
     return isEnded || topic === 'contradicted' ? { ...shown, mayBeOver: true } : shown
   }

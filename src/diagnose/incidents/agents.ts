@@ -4,7 +4,7 @@ import type { Claim } from '../state/claims.ts'
 import type { Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
-import { claim, isKnownFault, quoting, say } from './sentences.ts'
+import { claim, essential, isKnownFault, quoting, say } from './sentences.ts'
 
 const results = ['operation-done', 'operation-failed', 'running'] as const
 /** Pacemaker puts this in the place of the agent's reason. */
@@ -28,7 +28,7 @@ export const agentAccount: Narrator = (period, state) => {
     ...(isDoubtful && { severity: 'possible' }),
     // A stop succeeds also where the error persists.
     ...(end?.action === 'stop' && action !== 'stop' && { end: undefined, outcome: [say`After that, ${end}.`] }),
-    reasons: [quoting(lead(main), facts), next],
+    reasons: [agentQuotation(main, facts), next],
   }
 }
 
@@ -48,9 +48,20 @@ export function agentMessages(agents: readonly Period[], failures: readonly Fact
   const logged = agents.flatMap(one => (isThere(one) ? one.facts : [])).filter(isOf)
   const given = failures.filter(({ kind }) => kind !== 'operation-timeout')
   const isTimeout = logged.length === 0 && given.every(one => ofTimeout.test(resultOf(one).why ?? ''))
-  return quoting(isTimeout ? 'Pacemaker recorded' : lead(logged[0]), [...logged, ...given], one =>
-    given.includes(one) ? resultOf(one).why : one.reason,
-  )
+  const messageOf = (one: Fact) => (given.includes(one) ? resultOf(one).why : one.reason)
+  return isTimeout
+    ? quoting('Pacemaker recorded', given, messageOf)
+    : agentQuotation(logged[0], [...logged, ...given], messageOf)
+}
+
+/** Quotes the agent, or the unit that has written `source` in its place. */
+export function agentQuotation(
+  source: Fact | undefined,
+  facts: readonly Fact[],
+  messageOf?: (fact: Fact) => string | undefined,
+): Claim {
+  const quotation = quoting(lead(source), facts, messageOf)
+  return source?.unit ? quotation : essential(quotation)
 }
 
 /** Quotes the first message of the agent on another node that differs from what it has `said` on the first. */

@@ -6,7 +6,7 @@ import { type AnswerKind, kindOf } from './catalogue.ts'
 import { chainOf, type Link } from './chain.ts'
 import type { Incident } from './incidents.ts'
 import { messageAfter, messagesBefore, possibleCause } from './messages.ts'
-import { claim, isKnownFault, open, sentence } from './sentences.ts'
+import { claim, guessed, isKnownFault, open, sentence } from './sentences.ts'
 
 /** The explanation of one incident. */
 export interface Answer {
@@ -37,7 +37,10 @@ export function answerOf(incident: Incident, state: State): Answer {
   const root = path.at(-1) ?? head
   const effect = effectOf(incident, state)
   const suspect = severity === 'fault' || /^(?:shutdown|token)$/.test(aspect) ? possibleCause(path, state) : undefined
-  const causes = explained(supported(state, [...whyOf(path), suspect]), aspect === 'fencing' ? effect : head.event)
+  const causes = explained(
+    supported(state, [...whyOf(path), suspect && guessed(suspect)]),
+    aspect === 'fencing' ? effect : head.event,
+  )
   // A guess gives way to what the logs have at that time.
   const errors = explained(supported(state, causes.why.length > 0 ? [] : messagesBefore(head, state)))
   const isExplained = severity === 'note' || causes.advice || root.reasons.length > 0
@@ -106,7 +109,7 @@ function explained(claims: readonly Claim[], event?: Claim): { why: Claim[]; adv
     return claim(isUsual(one) ? text : text.replace(/ Usual(?:ly| causes) .*/, ''), one)
   })
   const { advice } = facts[0]?.explanation ?? {}
-  const last = citing ?? claims.findLast(({ text }) => !text.startsWith('Possib'))
+  const last = citing ?? claims.findLast(({ isGuess }) => !isGuess)
   const why = claims.toSpliced(last ? claims.indexOf(last) + 1 : 0, 0, ...meanings)
   return { why, advice: advice ? claim(advice, facts[0]) : undefined }
 }

@@ -13,7 +13,7 @@ import type { State } from '../state/state.ts'
 import type { Narrator } from './account.ts'
 import { isOfProxmox } from './commands.ts'
 import { ofServices, recoveryOf } from './recovery.ts'
-import { claim, lasting, namesIn, open, say, unended } from './sentences.ts'
+import { claim, guessed, lasting, namesIn, open, say, unended } from './sentences.ts'
 
 /** The scheduler reacts to an event within this many milliseconds. */
 const reaction = 10 * second
@@ -28,8 +28,8 @@ export const planAccount: Narrator = (period, state) => {
   const { at, host, why, resource } = plan
   const rest = distinctBy(facts, one => one.resource).filter(one => one.resource !== resource)
   // What a resource requires may run on another node.
-  const others = why?.startsWith('required ') ? state.all('planned', {}, at, at) : []
-  const disabled = [...rest, ...others].find(one => one.why !== why && one.why?.includes('target-role'))
+  const others = plan.cause === 'dependency' ? state.all('planned', {}, at, at) : []
+  const disabled = [...rest, ...others].find(one => one.why !== why && one.cause === 'disabled')
   const also = actionsIn(rest)
   const cause = causeOfDecision(plan, state)
   const previous = state.all('planned', {}, at - reaction, at - 3 * second).at(-1)
@@ -70,7 +70,7 @@ export const planAccount: Narrator = (period, state) => {
       why && `The scheduler's reason: ${why}.`,
       claim(`Its reason for ${disabled?.resource}: ${disabled?.why}.`, disabled),
       [say`${orphan}.`, meaningOf(plan)],
-      ban && claim(`Possibly related: ${ban.reason}`, ban),
+      ban && guessed(claim(`Possibly related: ${ban.reason}`, ban)),
       hasFailed && !why && 'The cluster decides on a recovery only after a failure.',
       !cause && !why && [{ ...say`It came right after ${trigger}.`, before: plan }, failbackOf(plan, state)],
     ],
@@ -152,8 +152,8 @@ export const blockedAccount: Narrator = (period, state) => {
 
 /** Finds the period that a decision reacts to. Failures and fencings affect other nodes too, through constraints. */
 function causeOfDecision(decision: Fact, state: State, obstacles: readonly Aspect[] = []): Period | undefined {
-  const { at, node, host, resource, reason, why } = decision
-  if (/no quorum/.test(reason ?? why ?? '')) return state.causeAmong('quorum', host, at, Infinity)
+  const { at, node, host, resource, reason, cause } = decision
+  if (cause === 'no-quorum' || reason?.includes('no quorum')) return state.causeAmong('quorum', host, at, Infinity)
   const hadEnded = ({ aspect, end }: Period) =>
     end &&
     (aspect === 'operation' ? end.at < at - skew : /^(?:switched-off|ban)$/.test(aspect) && end.order < decision.order)
@@ -165,9 +165,10 @@ function causeOfDecision(decision: Fact, state: State, obstacles: readonly Aspec
   const isUnnamed = (name: string) => /^(?:a node|its node|the cluster)$/.test(name)
   const isOwn = ({ first }: Period) =>
     first.resource ? first.resource === resource : first.node === node || isUnnamed(first.node) || node === 'its node'
-  if (/ is in standby$|left by a move or ban/.test(why ?? ''))
-    return recent('switched-off', Infinity).find(one => one.node === node && why?.endsWith(`${one.first.name}`))
-  if (why === `${node} is shutting down`) return state.causeAmong('shutdown', node, at, Infinity)
+  if (cause === 'command') return undefined
+  if (cause === 'standby')
+    return recent('switched-off', Infinity).find(one => one.node === node && one.first.name === 'standby')
+  if (cause === 'shutdown') return state.causeAmong('shutdown', node, at, Infinity)
   return [
     ...state.current(obstacles, at, minute),
     ...recent('switched-off', second).filter(isOwn),
@@ -200,7 +201,7 @@ function failbackOf({ node, to, host, at, reason }: Fact, state: State): Claim |
   if (state.first('node-shutdown', { node }, at, at + minute)) return undefined
   if (!join || reason || !to || state.first('node-joined', { node, host }, join.at - reaction, at)) return undefined
   const text = `Possibly because ${join.node} had joined ${duration(at - join.at)} before: resources move to a node that returns, unless resource-stickiness keeps them where they run.`
-  return claim(text, join)
+  return guessed(claim(text, join))
 }
 
 export function isRedefinition({ reason }: Pick<Fact, 'reason'>): boolean {
@@ -216,6 +217,8 @@ function meaningOf({ reason = '', resource, instance }: Fact): string | undefine
   return other && `A constraint or a group ties ${resource} to ${other}.`
 }
 
+export const policyQuestion = 'Which constraint or score decided'
+
 function askPolicy({ resource = 'RESOURCE' }: Fact, file: string): string {
-  return `Which constraint or score decided: run \`muster policy --why ${shellWord(resource)}\` on ${file}.`
+  return `${policyQuestion}: run \`muster policy --why ${shellWord(resource)}\` on ${file}.`
 }

@@ -16,7 +16,7 @@ import type { State } from '../state/state.ts'
 import type { Account, Narrator } from './account.ts'
 import { isOfProxmox } from './commands.ts'
 import { orderIn } from './fencing.ts'
-import { claim, isKnownFault, overSince, quoting, say, timed } from './sentences.ts'
+import { claim, essential, isKnownFault, overSince, quoting, say, timed } from './sentences.ts'
 
 // Errors and warnings that change no aspect of the state. They are incidents of their own, or are quoted beside another.
 
@@ -38,7 +38,7 @@ export const messageAccount: Narrator = ({ first, last, facts }, state) => {
   const what = first.kind === 'error' ? 'an error' : 'a warning'
   const event = claim(`${daemon(first)} on ${first.host} logged ${what} that Muster does not know`, first)
   const advice = ['If something went wrong at that time, look this message up, and add the logs of the other nodes.']
-  return { event, reasons: [quoting('The log has', facts)], advice, ...passed }
+  return { event, reasons: [essential(quoting('The log has', facts))], advice, ...passed }
 }
 
 /** Agents warn during a probe, and while they wait for their service. A start or promotion that succeeds shows that it was harmless. */

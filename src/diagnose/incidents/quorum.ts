@@ -76,7 +76,7 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
   const how = end ? ` for ${duration(end.at - first.at)}` : ''
   const event = claim(`${node} started, and had no quorum${how}`, first, start)
   const shown = state.all('reported').find(one => !one.outdated && one.topic === 'no-quorum')
-  const loopback = state.all('reported').find(one => one.reason?.startsWith('corosync is bound to the loopback'))
+  const loopback = state.all('reported').find(one => one.problem?.kind === 'loopback')
   const waits = factOf(period, 'waits-for-all')
   const isOrdinary = end ? start || waits || isAsked || end.at - first.at < minute : isAsked
   const reason = [
@@ -84,7 +84,7 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
     waits?.name && say`${waits}.`,
     claim('After a start, wait_for_all withholds quorum until all nodes have been members at once.', waits),
     claim('A node that starts has no quorum until enough others have joined it.', start),
-    !end && !cause && claim(`In the status, ${shown?.reason?.replace(/^.*?: /, '')}`, shown),
+    !end && !cause && claim(`In the status, ${shown?.problem?.detail}`, shown),
   ]
   const foreign = end ? undefined : state.causeAmong(['foreign', 'no-ring'], node, first.at + 10 * second)
   const account = { meaning, reasons: [reason], outcome, advice, ...(start && { event, cause: foreign }) }

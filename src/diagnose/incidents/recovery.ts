@@ -141,7 +141,7 @@ function shortfallsAfter(since: Fact, plans: readonly Fact[], state: State, back
 
 /** Fence devices and disabled resources do not, and one instance of a clone matters little if its node's log is missing anyway. */
 export function servesClients({ resource, action, first, chosen, end }: Shortfall, state: State): boolean {
-  const isDisabled = state.all('planned', { resource }, first.at).some(({ why }) => why?.includes('target-role'))
+  const isDisabled = state.all('planned', { resource }, first.at).some(({ cause }) => cause === 'disabled')
   const isUnseen = chosen && action === 'start' && state.clones.has(resource) && !hasLog(chosen, state)
   return !isOfFenceDevice(first) && (end !== undefined || !(isDisabled || isUnseen))
 }

@@ -8,7 +8,7 @@ import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { isOfProxmox } from './commands.ts'
 import { outcomeOf } from './general.ts'
-import { claim, lasting, open, say, timed, unless } from './sentences.ts'
+import { claim, guessed, lasting, open, say, timed, unless } from './sentences.ts'
 
 /** A watchdog resets its node well within this many milliseconds after it has expired. */
 const longestReset = 45 * second
@@ -111,7 +111,7 @@ export function mayBeShutdown({ node, first, facts }: Period, state: State): boo
 /** The watchdog of Proxmox VE often resets a node before its last lines reach the disk. That of pve-ha-lrm outlasts pve-ha-crm's. */
 function resetAfter({ node, first }: Period, last: Fact, state: State): Claim | undefined {
   if (!state.all('any', { host: node }).some(isOfProxmox))
-    return claim('Possibly the other nodes fenced it, or its watchdog reset it.', first)
+    return guessed(claim('Possibly the other nodes fenced it, or its watchdog reset it.', first))
   const changes = state.all(['watchdog-fed', ...lockChanges], { node }, -Infinity, last.at)
   const armed = changes.findLast(({ kind, program }) => kind !== 'watchdog-fed' || program !== 'pve-ha-crm')
   const how = 'the HA watchdog reset it, as it does after 60 s without quorum or its lock.'

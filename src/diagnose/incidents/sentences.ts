@@ -24,6 +24,16 @@ export function open(text: string, ...from: readonly Found[]): Claim {
   return { ...claim(text, ...from), open: true }
 }
 
+/** Marks a cause as only possible. */
+export function guessed(cause: Claim): Claim {
+  return { ...cause, isGuess: true }
+}
+
+/** Marks a quotation as the essence of its incident, which a summary repeats. */
+export function essential(quotation: Claim): Claim {
+  return { ...quotation, quotation: quotation.text }
+}
+
 /** Holds only while the period has no end. */
 export function lasting(period: Period, text: string, from: Fact = period.main): Claim {
   return { text, from: [from], lasting: period }

@@ -7,8 +7,7 @@ import { groupedBy } from '../grouped.ts'
 import type { Claim, Passage } from '../state/claims.ts'
 import type { Outage } from '../state/outages.ts'
 import type { State } from '../state/state.ts'
-import { unmonitored } from '../status/failures.ts'
-import { outcomes } from '../status/trouble.ts'
+import { firstAndRest, hasKind, outcomes, type Problem, quotedEnd } from '../status/trouble.ts'
 import type { Narrator } from './account.ts'
 import { claim, clockOf, namesIn, open, quoting, say, timed } from './sentences.ts'
 
@@ -62,7 +61,7 @@ export function lastingObstacle(state: State): Claim | undefined {
   const histories = groupedBy(changes, ({ resource }) => resource)
   const last = [...histories.values()].map(own => own.findLast(({ action }) => action !== 'stop'))
   const obstacles = last.filter(one => one?.kind === 'unplaced' && one.program === 'muster')
-  const obstacle = obstacles.find(one => !/is placed nowhere/.test(`${one?.why}`)) ?? obstacles[0]
+  const obstacle = obstacles.find(one => one?.cause !== 'dependency-unplaced') ?? obstacles[0]
   return obstacle && dated(obstacle)
 }
 
@@ -71,7 +70,7 @@ const command = /^(?:\w+[_.-]|\w+ -|muster|journalctl|systemctl|pvecm|drbd|cibad
 
 /** Presents a problem of a status or a configuration. Its first sentence says what is wrong, and the others explain it. */
 export const statusAccount: Narrator = ({ first }, state) => {
-  const { reason = '', value, why, program, outdated, resource, topic } = first
+  const { reason = '', value, why, program, outdated, resource, topic, problem } = first
   const proviso = /^the (?:status|conf)/.test(state.facts[0]?.host ?? '') ? '' : ', unless the logs are newer'
   // A failure on record is what an operator asks about, even if the resource runs.
   const isRecord = value === 'note' && (resource !== undefined || topic === 'past')
@@ -80,18 +79,16 @@ export const statusAccount: Narrator = ({ first }, state) => {
     outdated && 'The status cannot tell: it is older than the last changes in the logs.',
     (value === 'error' || program === 'configuration') && `No${proviso}: the ${program} shows it.`,
     isRecord && /barred|threshold/.test(topic ?? '') && 'In part: it may not run on that node until a cleanup.',
-    isRecord && !reason.includes(unmonitored)
+    isRecord && problem?.kind !== 'unmonitored'
       ? 'The resource runs, and the record stays until a cleanup.'
       : 'The status cannot tell.',
   ]
-  // The first sentence ends with the quotation of a message, or else at its first full stop.
-  const text = topic === 'message' ? reason : reason.replace(/: (".*"\.)/, '. The reason given is $1')
-  const [, what = text, rest] = /^(The output has ".*?"|.*?[\w")])\. (.*)/.exec(text) ?? []
+  const { what, rest, quotation } = partsOf(reason, problem)
   // A status has the time at which the operation began.
   const errors = state.all('error').filter(({ told }) => Math.abs(timeSince(first.when, told) - minute) <= 2 * minute)
-  const refusal = / is StandAlone /.test(reason) && state.all('error').findLast(isRefusalOfDrbd)
+  const refusal = problem?.kind === 'drbd-standalone' && state.all('error').findLast(isRefusalOfDrbd)
   const cause =
-    /^(?:Pacemaker does not run|Quorate, but only)/.test(reason) && !state.first(['contact-lost', 'fenced'])
+    hasKind(problem, 'pacemaker-down', 'votes-missing') && !state.first(['contact-lost', 'fenced'])
       ? state.periods('shutdown').find(({ end, facts }) => !end && facts.some(one => one.host === one.node))
       : undefined
   return {
@@ -101,7 +98,7 @@ export const statusAccount: Narrator = ({ first }, state) => {
     reasons: [
       !cause && [
         refusal && say`Most likely because ${refusal}.`,
-        rest,
+        rest && { ...claim(rest, first), ...(quotation && { quotation }) },
         open('The logs may show what led to it.', first),
       ],
       quoting('At that time the logs have', errors),
@@ -110,4 +107,15 @@ export const statusAccount: Narrator = ({ first }, state) => {
     ...(topic === 'past' && { end: first }),
     advice: [why?.replace(/^./, letter => (command.test(why) ? letter : letter.toUpperCase()))],
   }
+}
+
+/** Splits the text of a problem into the event and its explanation. A reason that ends the first sentence gets a sentence of its own. */
+function partsOf(text: string, { headline, quoted }: Problem = {}): { what: string; rest: string; quotation?: string } {
+  const at = quoted === undefined ? -1 : text.indexOf(quotedEnd(quoted))
+  if (quoted === undefined || at < 0) {
+    const [what, rest] = firstAndRest(text, headline)
+    return { what, rest }
+  }
+  const quotation = `The reason given is "${quoted}".`
+  return { what: text.slice(0, at), rest: quotation + text.slice(at + quotedEnd(quoted).length), quotation }
 }

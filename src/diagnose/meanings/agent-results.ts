@@ -39,12 +39,17 @@ export const isInfinite = (count = ''): boolean => count === 'INFINITY' || Numbe
 export const meaningOfInfinity = ' Its fail count there is INFINITY, as after a single failed start or stop.'
 
 /** Explains an agent's result, given by name or number, in a sentence with a leading space. Returns '' if there is no explanation. */
-export function meaningOfResult(action = '', result = '', agent = ''): string {
+export function meaningOfResult(action = '', result = '', agent = '', subject = 'That'): string {
   if (agent.endsWith('controld') && /^6$|not configured/i.test(result))
     return ' The agent of dlm returns that when stonith-enabled is false: dlm needs working fencing.'
   const [, meaning] = meanings.find(([pattern]) => pattern.test(result)) ?? []
-  if (meaning) return ` That means that ${meaning}.`
+  if (meaning) return ` ${subject} means that ${meaning}.`
   return unexpected.find(([of, pattern]) => of.test(action) && pattern.test(result))?.[2] ?? ''
+}
+
+/** Whether a result has the same meaning for every action. */
+export function isOfExitCode(result: string): boolean {
+  return meanings.some(([pattern]) => pattern.test(result))
 }
 
 /** The usual causes of a failed action of any agent. */

@@ -1,5 +1,6 @@
 import type { Fact } from '../facts/fact.ts'
 import { type Answer, noCause } from '../incidents/answer.ts'
+import { policyQuestion } from '../incidents/decisions.ts'
 import type { Outcome, ReplayedAnswer } from './replay.ts'
 
 /** A decision of the scheduler: the entry that an answer rests on, and the one that names the saved input. */
@@ -36,10 +37,10 @@ export function decisionOf({ chain }: Answer, timeline: readonly Fact[]): SavedD
 /** Adds the outcome of the replay to an answer. If the input is missing, the answer names the file that is needed. */
 export function withOutcome(answer: Answer, { saved }: SavedDecision, outcome: Outcome): ReplayedAnswer {
   const { name: input, host, told } = saved
-  const unknown = answer.unknown.filter(one => !one.startsWith(question))
+  const unknown = answer.unknown.filter(one => !one.startsWith(policyQuestion))
   if (outcome.result === 'missing')
     unknown.push(
-      `${question}, and which change would have avoided it: add /var/lib/pacemaker/pengine/${input} of ${host} to the arguments, or run \`muster policy --why\` on it.`,
+      `${policyQuestion}, and which change would have avoided it: add /var/lib/pacemaker/pengine/${input} of ${host} to the arguments, or run \`muster policy --why\` on it.`,
     )
   const [cause] = outcome.causes
   const text =
@@ -48,5 +49,3 @@ export function withOutcome(answer: Answer, { saved }: SavedDecision, outcome: O
       : answer.text
   return { ...answer, text, unknown, replay: { input, host, told, ...outcome } }
 }
-
-const question = 'Which constraint or score decided'

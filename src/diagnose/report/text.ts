@@ -106,13 +106,12 @@ function nextGravest(answers: readonly Shown[]): Shown[] {
 /** An event such as an agent's error says nothing without its message, so that is quoted. */
 function summaryOf(answer: Shown, cite: Cite): string {
   const { what, why, ended, fact } = answer
-  const quotation = /^The (?:agent said|log has|reason given is) ".*?"\.(?= [A-Z`/]|$)/.exec(why[0]?.text ?? '')
   const reason = answer.kind === 'move' && fact?.why && `The reason: ${fact.why}.`
   // The decision to stop an instance is carried out when the others have taken over its role.
   const hasEnded = ended && !(fact?.action === 'Stop' && fact.instance)
   const end = hasEnded ? 'That ended.' : (fact?.outdated ?? fact?.mayBeOver) && 'That may be over.'
   return (
-    dated(answer) + [what[0]?.text, quotation?.[0], reason, end, cite(what[0]?.told ?? [])].filter(Boolean).join(' ')
+    dated(answer) + [what[0]?.text, why[0]?.quotation, reason, end, cite(what[0]?.told ?? [])].filter(Boolean).join(' ')
   )
 }
 

@@ -58,12 +58,14 @@ function recovers({ kind, action, node, program, isOfClone }: Fact, seen: readon
 }
 
 /** Pacemaker plans all its actions at once, and repeats those of an aborted transition. Proxmox VE decides in rounds. */
-function pauseOfPlan({ resource, action, reason, why, program }: Fact, seen: readonly Fact[]): number {
+function pauseOfPlan({ resource, action, reason, why, cause, program }: Fact, seen: readonly Fact[]): number {
   const isRepeated = seen.some(one => one.resource === resource && one.action === action && one.why === why)
   if (isRepeated || program === 'pve-ha-crm') return 10 * second
   // These reasons mark a failure of the plan, or a new command of an operator.
-  if (/fail count|has failed/.test(`${why}`) && seen.some(one => one.resource === resource)) return -1
-  return /definition change|target-role|or ban command/.test(`${reason ?? why}`) ? second / 4 : 3 * second
+  if ((cause === 'failure' || cause === 'on-fail-stop') && seen.some(one => one.resource === resource)) return -1
+  return cause === 'disabled' || cause === 'command' || /definition change|target-role/.test(`${reason}`)
+    ? second / 4
+    : 3 * second
 }
 
 /** DRBD and dlm log through the kernel. A line without a program may be of any. */

@@ -17,6 +17,10 @@ export interface Claim {
   readonly lasting?: Period
   /** The sentence asks for something that the logs do not show. */
   readonly open?: true
+  /** The sentence names a cause that is only possible. */
+  readonly isGuess?: true
+  /** The part of the text that quotes a message, without which a summary of its incident would say nothing. */
+  readonly quotation?: string
 }
 
 /** A claim, unless a precondition was false. A plain sentence rests on the fact that its passage is about. */
@@ -28,11 +32,16 @@ export type Passage = Candidate | readonly (Candidate | readonly Candidate[])[]
 declare const checked: unique symbol
 
 /** A claim that the state supports. Answers consist of these, and only `check` makes them. */
-export type Checked = Statement & { readonly open?: true; readonly [checked]: true }
+export type Checked = Statement & { readonly open?: true; readonly quotation?: string; readonly [checked]: true }
 
 export function check(state: State, passage: Passage): Checked[] {
-  return supported(state, passage).map(({ text, from, open }) => {
-    const statement: Statement = { text, told: [...new Set(from.map(({ told }) => told))], ...(open && { open }) }
+  return supported(state, passage).map(({ text, from, open, quotation }) => {
+    const statement: Statement = {
+      text,
+      told: [...new Set(from.map(({ told }) => told))],
+      ...(open && { open }),
+      ...(quotation && { quotation }),
+    }
     return statement as Checked
   })
 }

@@ -73,8 +73,8 @@ function mayBeUnlogged(resource: string, since: Fact, state: State): boolean {
 }
 
 /** Returns the resource that a line shows as deleted from the configuration. */
-export function deletedIn({ resource, reason = '', why }: Fact): string | undefined {
-  return why === 'it is no longer configured' ? resource : /(?:orphan|^Removed resource) (\S+)/.exec(reason)?.[1]
+export function deletedIn({ resource, reason = '', cause }: Fact): string | undefined {
+  return cause === 'deleted' ? resource : /(?:orphan|^Removed resource) (\S+)/.exec(reason)?.[1]
 }
 
 /** Follows the nodes on which an action is in effect. Returns the fact that ended it on the last of them, unless it took effect again. */

@@ -1,9 +1,8 @@
 import { dateIn } from './dates.ts'
 import { latestView } from './succession.ts'
-import { contradicted, type Line, type Place, type Trouble } from './trouble.ts'
+import { contradicted, hasKind, type Line, type Place, type Trouble } from './trouble.ts'
 import { isOnline, type View } from './view.ts'
 
-const lacksQuorum = /^(?:No quorum|The partition of \S+ has no quorum)| is unclean: .* It left without/
 /** The time of an output is within this many lines of what it says about quorum. */
 const mostDistance = 20
 
@@ -31,7 +30,7 @@ export function quorumDoubts(
   const follows = (a: Place, b: Place) =>
     (timeAt(a) - timeAt(b) || files.indexOf(a.file) - files.indexOf(b.file) || a.line - b.line) > 0
   const doubtedBy = (later: Place | undefined) => (problem: Trouble) =>
-    later && problem.severity === 'error' && lacksQuorum.test(problem.meaning) && follows(later, problem)
+    later && problem.severity === 'error' && hasKind(problem, 'inquorate', 'lost') && follows(later, problem)
       ? contradicted(problem, `The output in ${later.file}:${later.line} has quorum`)
       : problem
   return {

@@ -3,7 +3,7 @@ import { clearAdvice } from '../../advise/cib/leftovers.ts'
 import { readCibOrText } from '../../formats/cib/read-cib-or-text.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import { isManual, manualEffect } from '../../policy/edits/placement.ts'
-import { type StatusText, type Trouble, trouble } from './trouble.ts'
+import { ofKind, type StatusText, type Trouble, trouble } from './trouble.ts'
 
 const mayHaveLeftover = /cli-(?:ban|prefer|standby)-|drbd-fence-by-handler/
 /** A report has a copy of the CIB from each node. */
@@ -32,10 +32,13 @@ function troubleOf(constraint: Element, file: string): Trouble | undefined {
     )
   const allowed = expressions.flatMap(({ attributes: { operation, value } }) => (operation === 'ne' && value) || [])
   if (!id.startsWith('drbd-fence-by-handler') || allowed.length === 0) return undefined
-  return trouble(
-    'open',
-    at,
-    `${rsc} may be promoted only on ${some(allowed)} (${id}). DRBD's fence handler set that constraint when it lost a peer, and its unfence handler should remove it after the resync.`,
-    'drbdadm status; remove the constraint only if all disks are UpToDate, and read the log for why the unfence handler did not',
+  return ofKind(
+    'drbd-constraint',
+    trouble(
+      'open',
+      at,
+      `${rsc} may be promoted only on ${some(allowed)} (${id}). DRBD's fence handler set that constraint when it lost a peer, and its unfence handler should remove it after the resync.`,
+      'drbdadm status; remove the constraint only if all disks are UpToDate, and read the log for why the unfence handler did not',
+    ),
   )
 }

@@ -1,5 +1,5 @@
 import { some } from '../../advise/cib/finding.ts'
-import { followedBy, type Line, outputs, type Trouble, trouble } from './trouble.ts'
+import { followedBy, type Line, ofKind, outputs, type Trouble, trouble } from './trouble.ts'
 
 type Output = readonly [Line, ...Line[]]
 
@@ -53,7 +53,10 @@ export function loopbackTroubles(lines: readonly Line[]): readonly Trouble[] {
     const severity = missesNodes || at.text.startsWith('runtime') ? 'error' : 'open'
     const meaning = `corosync is bound to the loopback address ${address}, which no other node can reach. Usually the name of the node resolves to that address, or no interface matched bindnetaddr when corosync started.`
     return address
-      ? trouble(severity, at, meaning, 'correct /etc/hosts, ring0_addr or bindnetaddr, and restart corosync')
+      ? ofKind(
+          'loopback',
+          trouble(severity, at, meaning, 'correct /etc/hosts, ring0_addr or bindnetaddr, and restart corosync'),
+        )
       : []
   })
 }
@@ -108,11 +111,15 @@ function ofLinks(lines: Output): readonly Trouble[] {
     if (listed !== undefined) paths.push({ at, link: listed, node: peer, up: /\bconnected/.test(rest) })
     if (/^status ?= .*FAULTY/.test(at.text))
       found.push(
-        trouble(
-          'error',
-          at,
-          `Ring ${link} is faulty. corosync has lost too many packets on that network, and uses only the other ring.`,
-          'repair its network, then corosync-cfgtool -r',
+        ofKind(
+          'link-down',
+          trouble(
+            'error',
+            at,
+            `Ring ${link} is faulty. corosync has lost too many packets on that network, and uses only the other ring.`,
+            'repair its network, then corosync-cfgtool -r',
+          ),
+          [link],
         ),
       )
     else if (/^status ?= .*no faults/.test(at.text)) found.push(trouble('note', at, `Ring ${link} has no faults.`))
@@ -157,11 +164,15 @@ function ofLinks(lines: Output): readonly Trouble[] {
       )
     else
       found.push(
-        trouble(
-          'error',
-          down[0].at,
-          `Link ${some(down.map(one => one.link))} to node ${node} is down; another still connects it. The node runs, so the network of that link has failed, or a firewall is in the way.`,
-          next,
+        ofKind(
+          'link-down',
+          trouble(
+            'error',
+            down[0].at,
+            `Link ${some(down.map(one => one.link))} to node ${node} is down; another still connects it. The node runs, so the network of that link has failed, or a firewall is in the way.`,
+            next,
+          ),
+          down.map(one => one.link),
         ),
       )
   }

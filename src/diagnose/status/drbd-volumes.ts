@@ -1,5 +1,5 @@
 import { type Peer, type Replica, replicasIn, type Side } from './drbd-replicas.ts'
-import { type StatusText, type Trouble, trouble } from './trouble.ts'
+import { type Problem, type StatusText, type Trouble, trouble } from './trouble.ts'
 
 /** The outputs about one volume, and the words for it. */
 export interface Volume {
@@ -94,8 +94,9 @@ export function entry(
   [first]: readonly Side[],
   meaning: string,
   next?: string,
+  data: Problem = {},
 ): Trouble[] {
-  return first ? [trouble(severity, first.at, meaning, next)] : []
+  return first ? [{ ...trouble(severity, first.at, meaning, next), kind: 'drbd', ...data }] : []
 }
 
 /** Returns one output of each volume if all volumes are connected and UpToDate everywhere, and otherwise none. */

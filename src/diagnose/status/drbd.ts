@@ -1,10 +1,19 @@
 import { some } from '../../advise/cib/finding.ts'
-import { edgesOf } from '../../advise/cib/graph.ts'
 import { shellWord } from '../../core/shell.ts'
+import { distinctBy, groupedBy } from '../grouped.ts'
 import type { Peer, Replica, Side } from './drbd-replicas.ts'
 import { stuckExchanges, unsyncedBlocks } from './drbd-replication.ts'
+import { blockedWrites } from './drbd-suspensions.ts'
 import { entry, isConnected, isCurrent, isSameHost, peerFor, type Volume, volumesIn } from './drbd-volumes.ts'
-import { contradicted, followedBy, type StatusText, type Trouble, trouble } from './trouble.ts'
+import {
+  contradicted,
+  followedBy,
+  type Problem,
+  type ProblemKind,
+  type StatusText,
+  type Trouble,
+  trouble,
+} from './trouble.ts'
 
 /** A disk, with the peers that its own output has, or else with the replica whose peer it is. */
 type Copy = Side & { readonly peers: readonly Peer[]; readonly seenBy?: Replica }
@@ -16,65 +25,84 @@ export function drbdTroubles(texts: readonly StatusText[]): readonly Trouble[] {
   const found = volumes.flatMap(replicas => {
     const [first] = replicas
     if (!first) return []
-    const resource = first.resource ? `DRBD resource ${first.resource}` : `DRBD device ${first.minor}`
+    const resource = first.resource ? `resource ${first.resource}` : `device ${first.minor}`
+    const name = first.resource && first.volume !== '0' ? `${resource}/${first.volume}` : resource
     const volume: Volume = {
       replicas,
-      resource,
-      name: first.resource && first.volume !== '0' ? `${resource}/${first.volume}` : resource,
+      resource: `DRBD ${resource}`,
+      name: `DRBD ${name}`,
       word: first.resource ? shellWord(first.resource) : 'RESOURCE',
       nodes: (...sides) => nodesOf(sides, replicas, hasSeveralFiles),
     }
-    const all = troublesOf(volume)
-    const current = replicas.filter(({ disk }) => disk === 'UpToDate')
-    if (all.length > 0 || !current[0]) return all
-    return trouble('note', current[0].at, `The disk of ${volume.name} on ${volume.nodes(...current)} is UpToDate.`)
+    const unnamed = troublesOf({ ...volume, resource: '', name: '' })
+    return troublesOf(volume).map(({ problem, isOfResource }, i) => ({
+      problem,
+      subject: isOfResource ? resource : name,
+      shape: unnamed[i]?.problem.meaning,
+    }))
   })
-  return folded([...new Map(found.map(one => [one.meaning, one])).values()])
+  return folded(distinctBy(found, ({ problem }) => problem.meaning))
 }
 
 const diagnoses = [lostDisks, stuckExchanges, connections, blockedWrites, staleDisks, unsyncedBlocks, roles]
+/** These concern all volumes of a resource alike. */
+const ofResources = [connections, blockedWrites, roles]
+
+function troublesOf(volume: Volume): { readonly problem: Trouble; readonly isOfResource?: boolean }[] {
+  const all = qualified(volume)
+  const current = volume.replicas.filter(({ disk }) => disk === 'UpToDate')
+  if (all.length > 0 || !current[0]) return all
+  return [
+    {
+      problem: trouble('note', current[0].at, `The disk of ${volume.name} on ${volume.nodes(...current)} is UpToDate.`),
+    },
+  ]
+}
 
 /** Diagnoses a volume. If its last output shows nothing wrong, the problems that this would have shown may be over. */
-function troublesOf(volume: Volume): Trouble[] {
+function qualified(volume: Volume): ReturnType<typeof troublesOf> {
   const { replicas } = volume
   const last = replicas.at(-1)
   const hosts = new Set(replicas.flatMap(({ host }) => host?.toLowerCase() ?? []))
   const alone = { ...volume, replicas: replicas.slice(-1) }
   const isWell = last?.peers[0] && diagnoses.every(diagnose => diagnose(alone).every(one => one.severity === 'note'))
   return diagnoses.flatMap(diagnose =>
-    diagnose(volume).map(problem => {
-      if (!isWell || !last || last.table) return problem
-      const own = replicas.findLast(({ at }) => at.file === problem.file && at.line <= problem.line + 1)
-      if (!own || own === last) return problem
-      if (problem.severity === 'note') {
-        const hasFinished = diagnose === staleDisks && diagnose(alone).length === 0 && last.peers.length === 1
-        const end = ` The output in ${last.at.file}:${last.at.line} shows both disks UpToDate.`
-        return hasFinished && isCurrent(last) && last.peers.every(isCurrent)
-          ? { ...problem, meaning: problem.meaning.replace(/(?<=\.) Until .*|$/, end) }
+    diagnose(volume)
+      .map(problem => {
+        if (!isWell || !last || last.table) return problem
+        const own = replicas.findLast(({ at }) => at.file === problem.file && at.line <= problem.line + 1)
+        if (!own || own === last) return problem
+        if (problem.severity === 'note') {
+          const hasFinished = diagnose === staleDisks && diagnose(alone).length === 0 && last.peers.length === 1
+          const end = ` The output in ${last.at.file}:${last.at.line} shows both disks UpToDate.`
+          return hasFinished && isCurrent(last) && last.peers.every(isCurrent)
+            ? { ...problem, meaning: problem.headline + end }
+            : problem
+        }
+        if (isSameHost(own, last)) return followedBy(problem, last.at)
+        // The only peer of a node shows its connection and its disk too. DRBD 8 does not name it, so it may be of another pair.
+        const isOfDisk = diagnose === staleDisks && last.peers.every(isCurrent) && isCurrent(last)
+        const isShared = last.peers.length === 1 && (diagnose === connections || isOfDisk)
+        const mayBePeer = !own.host || (peerFor(last, own) && hosts.size <= 2)
+        return isShared && mayBePeer
+          ? contradicted(problem, `The output in ${last.at.file}:${last.at.line} does not show that`)
           : problem
-      }
-      if (isSameHost(own, last)) return followedBy(problem, last.at)
-      // The only peer of a node shows its connection and its disk too. DRBD 8 does not name it, so it may be of another pair.
-      const isOfDisk = diagnose === staleDisks && last.peers.every(isCurrent) && isCurrent(last)
-      const isShared = last.peers.length === 1 && (diagnose === connections || isOfDisk)
-      const mayBePeer = !own.host || (peerFor(last, own) && hosts.size <= 2)
-      return isShared && mayBePeer
-        ? contradicted(problem, `The output in ${last.at.file}:${last.at.line} does not show that`)
-        : problem
-    }),
+      })
+      .map(problem => ({ problem, isOfResource: ofResources.includes(diagnose) })),
   )
 }
 
-const subject = /DRBD ((?:device|resource) [\w./-]*\w)/
 const mostAlike = 2
 
-/** Reports a problem that many resources have once, since they usually share its cause. */
-function folded(all: readonly Trouble[]): Trouble[] {
-  const alike = edgesOf(all.map(one => [one.meaning.replace(subject, ''), one] as const))
-  return [...alike.values()].flatMap(([first, ...others]) => {
-    if (!first || others.length < mostAlike) return first ? [first, ...others] : []
-    const names = others.map(({ meaning }) => subject.exec(meaning)?.[1] ?? '')
-    return { ...first, meaning: `${first.meaning} The same holds for ${some(names)}.` }
+/** Reports a problem that many resources have once, since they usually share its cause. Such problems have the same `shape`. */
+function folded(all: readonly { problem: Trouble; subject: string; shape: string | undefined }[]): Trouble[] {
+  return [...groupedBy(all, ({ shape }) => shape).values()].flatMap(alike => {
+    const [first, ...others] = alike
+    if (!first || others.length < mostAlike) return alike.map(({ problem }) => problem)
+    return {
+      ...first.problem,
+      meaning: `${first.problem.meaning} The same holds for ${some(others.map(one => one.subject))}.`,
+    }
   })
 }
 
@@ -132,6 +160,10 @@ function lostDisks({ replicas, name, word, nodes }: Volume): Trouble[] {
   ]
 }
 
+function between(kind: ProblemKind, replicas: readonly Replica[]): Problem {
+  return { kind, names: replicas.flatMap(one => [one, ...one.peers]).flatMap(({ host }) => host ?? []) }
+}
+
 function connections({ replicas, resource, word, nodes }: Volume): Trouble[] {
   const pairs = replicas.flatMap(a => replicas.map(b => ({ a, b, there: peerFor(a, b), back: peerFor(b, a) })))
   const split = pairs.filter(({ a, b, there, back }) => {
@@ -187,6 +219,7 @@ function connections({ replicas, resource, word, nodes }: Volume): Trouble[] {
       sides,
       `${resource} is ${state} and UpToDate on ${nodes(...sides)}, with no replication between them. ${that} is usually a split brain: each side has changed its data without the other.${state === 'StandAlone' ? ' A failure to bind its address at the start has the same effect.' : ''}`,
       `look for "Split-Brain" in the kernel's log, and choose whose changes to discard; there, back them up, demote and disconnect, then drbdadm connect --discard-my-data ${word}; on the other node, drbdadm connect ${word}`,
+      state === 'StandAlone' ? between('drbd-standalone', sides) : {},
     ),
     ...entry(
       'error',
@@ -195,6 +228,7 @@ function connections({ replicas, resource, word, nodes }: Volume): Trouble[] {
       isUnattached
         ? `check the backing device there with lsblk, then drbdadm adjust ${word}, which prints the error`
         : `read DRBD's lines in the kernel's log on ${nodes(...alone)}; unless they report a split brain or unrelated data, drbdadm connect ${word} there`,
+      between('drbd-standalone', alone),
     ),
     ...entry(
       isMutual ? 'error' : 'open',
@@ -203,62 +237,20 @@ function connections({ replicas, resource, word, nodes }: Volume): Trouble[] {
         ? `${resource} on ${nodes(...waiting)} waits for a connection, and nodes that wait for each other do not replicate. Usually a firewall, a failed link or a wrong address keeps them apart.`
         : `${resource} on ${nodes(...waiting)} waits for ${peersOf(waiting)}. If that lasts, the peer is usually down, StandAlone or out of reach.${unfinished}`,
       isMutual ? `test the addresses and ports of drbdadm dump ${word} from both sides` : 'drbdadm status on the peer',
+      between('drbd-disconnected', waiting),
     ),
     ...entry(
       'open',
       others,
       `${resource} on ${nodes(...others)} is in the connection state ${some(others.flatMap(({ peers }) => peers.map(one => one.connection)))}. That usually lasts only a moment, while a connection is made or closed.`,
       "repeat the command; if the state stays, read DRBD's lines in the kernel's log on both sides",
+      between('drbd-disconnected', others),
     ),
     ...entry(
       'open',
       down,
       `${resource} on ${nodes(...down)} is Unconfigured. It is not in use, or has been taken down.`,
     ),
-  ]
-}
-
-/** The reasons for suspended I/O, each with its cause and remedy. The last applies if the output gives none. */
-const suspensions: readonly (readonly [reason: RegExp, why: string, next: string])[] = [
-  [
-    /fencing/,
-    'It has lost a peer, and waits until the fence-peer handler reports that peer as fenced',
-    "read the handler's result in the kernel's log; only if the peer is surely off, drbdadm resume-io",
-  ],
-  [
-    /no-data/,
-    'It has neither an UpToDate disk nor a connected peer with one',
-    'restore the disk or the peer with drbdadm adjust',
-  ],
-  [
-    /quorum/,
-    "It has lost DRBD's own quorum, and on-no-quorum is suspend-io",
-    'bring back the peers, and check with drbdadm status',
-  ],
-  [/user/, 'Usually `drbdadm suspend-io` was run, as for a snapshot', 'once that work has ended, drbdadm resume-io'],
-  [
-    /./,
-    'Usually it has lost its peer and waits for the fence-peer handler to succeed, or it has no access to UpToDate data',
-    'look for "fence-peer" in the kernel\'s log; only if the peer is surely off and this disk is UpToDate, drbdadm resume-io',
-  ],
-]
-
-function blockedWrites({ replicas, resource, word, nodes }: Volume): Trouble[] {
-  const inquorate = replicas.filter(({ lacksQuorum }) => lacksQuorum)
-  const frozen = replicas.filter(({ suspended, lacksQuorum }) => suspended && !(lacksQuorum && suspended === 'quorum'))
-  const effect = inquorate.every(one => one.suspended) ? 'its I/O is suspended' : 'it cannot be promoted or written to'
-  return [
-    ...entry(
-      'error',
-      inquorate,
-      `${resource} lacks DRBD's own quorum on ${nodes(...inquorate)}, so ${effect} there. Usually too few of its nodes with current data are connected; corosync's quorum does not count.`,
-      `restore the missing connections and disks that drbdadm status ${word} shows`,
-    ),
-    ...frozen.flatMap(one => {
-      const [, why, next] = suspensions.find(([reason]) => reason.test(one.suspended ?? '')) ?? []
-      const text = `${resource} on ${nodes(one)} has suspended its I/O, so any access to it hangs. ${why}.`
-      return entry(one.suspended === 'user' ? 'open' : 'error', [one], text, `${next} ${word}`)
-    }),
   ]
 }
 
@@ -326,10 +318,14 @@ function staleDisk(copy: Copy, { replicas, name, word, nodes }: Volume): Trouble
       `${resync} shows no progress. If the output is complete and stays so, the resync is stuck.`,
       `repeat the command; if nothing changes, ${reconnect}`,
     )
+  const headline = `${resync} is running${done}.`
   if (sync)
-    return say(
+    return entry(
       'note',
-      `${resync} is running${done}. Until it ends, that disk is Inconsistent and cannot stand alone. It is stuck only if a later output shows no progress.`,
+      [sync],
+      `${headline} Until it ends, that disk is Inconsistent and cannot stand alone. It is stuck only if a later output shows no progress.`,
+      undefined,
+      { headline },
     )
   if (!disk || /^(?:UpToDate|Diskless|Failed)$/.test(disk)) return []
   const hasSource = peers.some(one => isConnected(one) && isCurrent(one))

@@ -7,7 +7,11 @@ export interface FailedAction {
   readonly resource: string
   readonly task: string
   readonly node: string
-  readonly outcome: string
+  /** The executor's verdict, unless the agent has returned a result. */
+  readonly status: string | undefined
+  readonly timedOut: boolean
+  /** The milliseconds for which it ran. */
+  readonly spent: number
   readonly reason: string | undefined
   /** The agent's result, or the state of an operation that did not end. */
   readonly result: string | undefined
@@ -31,20 +35,29 @@ export function failedAction(at: Line): FailedAction | undefined {
     !/^(?:complete|done)/i.test(status) &&
     !'complete'.startsWith(status) &&
     !(status === 'Error' && result !== undefined)
-  const outcome = /timed out/i.test(status ?? '')
-    ? `timed out${Number(spent) >= 1000 ? ` after ${Math.round(Number(spent) / 1000)} s` : ''}`
-    : unfinished
-      ? `could not be executed (${status.split(':')[0]})`
-      : `failed${result === undefined ? '' : ` with "${result}"`}`
   const resource = id.replace(/:\d+$/, '')
   return {
     at,
     resource,
     task: task === 'monitor' && line.interval === '0' ? 'probe' : task,
     node,
-    outcome,
+    status: unfinished ? status.split(':')[0] : undefined,
+    timedOut: /timed out/i.test(status ?? ''),
+    spent: Number(spent),
     result: unfinished && !/not installed|not configured/i.test(result ?? '') ? status : result,
     reason: reason === 'none' ? undefined : reason || undefined,
     time,
   }
+}
+
+/** The name of the result, or of the executor's verdict. */
+export function verdictOn({ status, result = '' }: FailedAction): string {
+  return status ?? result
+}
+
+/** Says how an action ended, as the predicate of a sentence. */
+export function outcomeText({ timedOut, spent, status, result }: FailedAction): string {
+  if (timedOut) return `timed out${spent >= 1000 ? ` after ${Math.round(spent / 1000)} s` : ''}`
+  if (status !== undefined) return `could not be executed (${status})`
+  return `failed${result === undefined ? '' : ` with "${result}"`}`
 }

@@ -4,29 +4,27 @@ import { shellWord } from '../../core/shell.ts'
 import { meaningOfResult, usualCauseOf } from '../meanings/agent-results.ts'
 import { usualFailureOf } from '../meanings/agent-types.ts'
 import type { FailedAction } from './failed-action.ts'
+import { outcomeText, verdictOn } from './failed-action.ts'
 import { meaningOf, withMeaning } from './messages.ts'
-import { type Trouble, trouble } from './trouble.ts'
+import { type ProblemKind, quotedEnd, type Trouble, trouble } from './trouble.ts'
 import { type Instance, isAiling, isIntended, isPromoted, isStopped, isUnmonitored, type View } from './view.ts'
 
-/** The effect of a failure that keeps one instance of a clone stopped. */
-export const staysStopped = 'its instance there stays stopped'
-
 /** A status does not show whether a resource in maintenance still runs. */
-export const unmonitored = 'It is shown as running, but nothing monitors it during the maintenance.'
+const unmonitored = 'It is shown as running, but nothing monitors it during the maintenance.'
 
-const stopped = 'it is stopped'
+const stopped = { effect: 'it is stopped', isStopped: true }
 const unmanagedRole = 'The cluster promotes none while it does not manage the resource.'
 const mostInstances = 256
 /** If the monitors of more resources than this time out on one node, the node is the likely cause. */
 const mostAlone = 2
 
-function isSlowMonitor({ task, outcome }: FailedAction): boolean {
-  return task === 'monitor' && outcome.startsWith('timed out')
+function isSlowMonitor({ task, timedOut }: FailedAction): boolean {
+  return task === 'monitor' && timedOut
 }
 
 /** Whether it keeps the resource off its node until a cleanup, by default. */
-function bars({ task, outcome }: FailedAction): boolean {
-  return task === 'start' || /not installed|invalid param|insufficient priv/i.test(outcome)
+function bars(failure: FailedAction): boolean {
+  return failure.task === 'start' || /not installed|invalid param|insufficient priv/i.test(verdictOn(failure))
 }
 
 /** Diagnoses the failed actions. Equal failures on several nodes are one problem. */
@@ -42,11 +40,11 @@ export function failureTroubles(view: View): readonly Trouble[] {
     const isListed = (own.length > 0 && !bundled) || (isPlain && barred.has(failure.resource))
     const effect = effectOf(failure, own, isListed, view)
     const isHeld =
-      effect.effect === stopped &&
+      effect.isStopped &&
       !own.some(isIntended) &&
       bars(failure) &&
       !barred.has(failure.resource) &&
-      !/not configured/i.test(failure.outcome) &&
+      !/not configured/i.test(verdictOn(failure)) &&
       view.nodes.size > 0
     return {
       failure,
@@ -59,8 +57,11 @@ export function failureTroubles(view: View): readonly Trouble[] {
     }
   })
   const kinds = weighed.map(one => {
-    const { resource, task, outcome, reason } = one.failure
-    return [`${resource} ${task} ${outcome} ${reason} ${one.severity} ${one.effect} ${one.now}`, one] as const
+    const { resource, task, reason } = one.failure
+    return [
+      `${resource} ${task} ${outcomeText(one.failure)} ${reason} ${one.severity} ${one.effect} ${one.now}`,
+      one,
+    ] as const
   })
   return [...edgesOf(kinds).values()].flatMap(([first, ...same]) => {
     if (!first) return []
@@ -77,7 +78,7 @@ export function failureTroubles(view: View): readonly Trouble[] {
 
 /** Failures that bar a resource everywhere come first, then failed stops, and then the earliest, from which others often follow. */
 function gravestFirst(failures: readonly FailedAction[]): readonly FailedAction[] {
-  const rank = ({ task, outcome }: FailedAction) => (/not configured/i.test(outcome) ? 0 : task === 'stop' ? 1 : 2)
+  const rank = (one: FailedAction) => (/not configured/i.test(verdictOn(one)) ? 0 : one.task === 'stop' ? 1 : 2)
   const timeOf = ({ time = '' }: FailedAction) => Date.parse(time) || Number.MAX_VALUE
   return failures.toSorted((a, b) => rank(a) - rank(b) || timeOf(a) - timeOf(b))
 }
@@ -87,6 +88,8 @@ interface Effect {
   readonly severity: Trouble['severity']
   readonly effect?: string
   readonly now?: string
+  readonly kind?: ProblemKind | undefined
+  readonly isStopped?: boolean
   readonly isBarred?: boolean
   /** The monitors of several other resources have timed out on that node too. */
   readonly isOneOfMany?: boolean
@@ -95,7 +98,7 @@ interface Effect {
 function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boolean, view: View): Effect {
   const { task, node } = failure
   const { nodes, instances } = view
-  if (view.isIdle) return { severity: 'error', effect: stopped }
+  if (view.isIdle) return { severity: 'error', ...stopped }
   if (instances.length === 0) return { severity: 'open', now: 'This output does not show whether it runs now.' }
   const hosted = instances.filter(one => isAiling(one) && one.nodes.includes(failure.resource))
   if (hosted.length > 0) {
@@ -135,8 +138,21 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
   if (healthy.length === 0)
     return {
       severity: isListed ? 'error' : 'open',
-      ...(own.length > 0 && own.every(isStopped) && { effect: stopped }),
+      ...(own.length > 0 && own.every(isStopped) && stopped),
     }
+  return effectWhileRunning(failure, own, healthy, isBanned, view)
+}
+
+/** `healthy` lists the nodes on which the resource runs. */
+function effectWhileRunning(
+  failure: FailedAction,
+  own: readonly Instance[],
+  healthy: readonly string[],
+  isBanned: boolean,
+  view: View,
+): Effect {
+  const { task, node } = failure
+  const { nodes } = view
   const isMeant = own.some(isIntended)
   const mayKeepRoleVacant = task === 'promote' || (task === 'demote' && !healthy.includes(node))
   const isVacant = mayKeepRoleVacant && own.some(one => one.set?.promotable) && !own.some(isPromoted)
@@ -146,18 +162,20 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
       : { severity: 'error', effect: 'no instance of it is promoted' }
   if (own.some(one => one.words.includes('failure ignored')))
     return { severity: 'open', now: 'on-fail=ignore makes the cluster show it as running, so it may be down.' }
-  if (/DEGRADED/i.test(failure.outcome)) return { severity: 'open', now: 'It runs, but its agent finds it degraded.' }
+  if (/DEGRADED/i.test(verdictOn(failure)))
+    return { severity: 'open', now: 'It runs, but its agent finds it degraded.' }
   const promoted = own.filter(isPromoted).flatMap(one => one.nodes)
   const role = promoted.length > 0 && !promoted.includes(node) ? `, and is promoted on ${some(promoted)}` : ''
   const isUnknown = own.every(one => isUnmonitored(one, view))
+  const kind = isUnknown ? 'unmonitored' : undefined
   const runs = `It runs there now${role}; the record stays until a cleanup or failure-timeout.`
-  if (healthy.includes(node)) return { severity: 'note', now: isUnknown ? unmonitored : runs }
+  if (healthy.includes(node)) return { severity: 'note', kind, now: isUnknown ? unmonitored : runs }
   const hosts = some([...new Set(healthy)])
   // Without --inactive, crm_mon omits the stopped instances of a clone.
   const isMissing = own.some(one => one.set) && nodes.get(node)?.state.startsWith('online')
   const now = `${failure.resource} runs only on ${hosts} now.`
   if ((bars(failure) || isBanned) && !isMeant && (isMissing || own.some(one => one.nodes.includes(node))))
-    return { severity: 'error', effect: staysStopped, now }
+    return { severity: 'error', kind: 'instance-barred', effect: 'its instance there stays stopped', now }
   if (isMissing && !isMeant && own.some(one => isStopped(one) && one.nodes.includes(node)))
     return { severity: 'open', effect: 'its instance there is stopped', now }
   const doubt = isUnknown ? ` ${unmonitored}` : ''
@@ -166,10 +184,11 @@ function effectOf(failure: FailedAction, own: readonly Instance[], isListed: boo
     return {
       severity: 'note',
       now: `${isOn}, and has reached its migration threshold on ${node}.${doubt}`,
+      kind,
       isBarred: true,
     }
   const ban = bars(failure) ? `, and by default this failure keeps it off ${node} until a cleanup` : ''
-  return { severity: 'note', now: `${isOn}${ban}.${doubt}`, isBarred: bars(failure) }
+  return { severity: 'note', now: `${isOn}${ban}.${doubt}`, kind, isBarred: bars(failure) }
 }
 
 /** `alsoOn` lists the other nodes with the same failure. */
@@ -177,12 +196,12 @@ function failureTrouble(
   failure: FailedAction,
   alsoOn: readonly string[],
   agent: string | undefined,
-  { severity, effect, now, isBarred, isOneOfMany }: Effect,
+  { severity, kind, effect, now, isBarred, isOneOfMany }: Effect,
 ): Trouble {
-  const { at, resource, task, node, outcome, result, reason, time } = failure
-  const timedOut = outcome.startsWith('timed out')
+  const { at, resource, task, node, status, timedOut, result, reason, time } = failure
   const also = alsoOn.length > 0 ? ` (and failed on ${some(alsoOn)} too)` : ''
-  const what = `The ${task} of ${resource} on ${node} ${outcome}${time ? ` at ${time}` : ''}${also}${effect ? `, and ${effect}` : ''}${reason ? `: "${reason.replace(/\.$/, '')}"` : ''}.`
+  const quoted = reason?.replace(/\.$/, '')
+  const what = `The ${task} of ${resource} on ${node} ${outcomeText(failure)}${time ? ` at ${time}` : ''}${also}${effect ? `, and ${effect}` : ''}${quoted ? quotedEnd(quoted) : '.'}`
   const isPast = severity === 'note'
   const usual = reason ? undefined : usualCauseOf({ resource, agent, action: task, result, timedOut })
   const cleanup = `crm_resource --cleanup -r ${shellWord(resource)}${also ? '' : ` -N ${shellWord(node)}`}`
@@ -191,10 +210,10 @@ function failureTrouble(
     ? `${hint ? `${hint} Remove` : 'remove'} that cause, and run ${cleanup}`
     : `${usual?.advice ? `${usual.advice} The agent's output is` : 'find the cause'} in the log of ${node} (muster explain LOG). Remove the cause, then run ${cleanup}`
   // The executor gives that reason if it cannot find the agent itself.
-  const said = outcome.includes('(Not installed)') && reason?.startsWith('No such file') ? undefined : reason
-  const found = withMeaning(trouble(severity, at, what, next), said)
+  const said = status === 'Not installed' && reason?.startsWith('No such file') ? undefined : reason
+  const found = withMeaning(trouble(severity, at, what, next), said, `run ${cleanup}`)
   // A result that blames the parameters adds to a reason that Muster does not know.
-  const isTold = said && (found.meaning !== what || !/invalid param|not configured|privileges/i.test(result ?? ''))
+  const isTold = said && (found.explanation || !/invalid param|not configured|privileges/i.test(result ?? ''))
   const meaning = isTold || timedOut ? '' : meaningOfResult(task, result, agent).trim()
   const more = [
     meaning,
@@ -212,6 +231,8 @@ function failureTrouble(
   ]
   return {
     ...found,
+    ...(kind && { kind }),
+    ...(quoted && { quoted }),
     resource,
     ...(time && { time }),
     meaning: [found.meaning, ...more].filter(Boolean).join(' '),

@@ -14,8 +14,6 @@ const working =
 
 const stale = /^\S+ \S+ \(old timestamp.*, (.*)\)$/
 const day = 86_400_000
-/** Begins the sentence about a manager whose last report is over a week older than those of the others. */
-export const standing = 'By its timestamp, it has been silent'
 
 /**
  * Compares the outputs of `ha-manager status`. The result qualifies the problem of a guest or manager that another output of its
@@ -33,7 +31,14 @@ export function comparerOf(lines: readonly Line[]): (at: Line, found: Trouble) =
     // Disarming freezes every guest, and is reported once.
     if (own?.isDisarmed && at.text.endsWith(', freeze)')) return []
     const days = Math.floor(((own?.time ?? 0) - (dateIn(stale.exec(at.text)?.[1] ?? '') ?? Number.NaN)) / day)
-    const problem = days >= 7 ? { ...found, meaning: `${found.meaning} ${standing} for ${days} days.` } : found
+    const problem: Trouble =
+      days >= 7
+        ? {
+            ...found,
+            kind: 'long-silent',
+            meaning: `${found.meaning} By its timestamp, it has been silent for ${days} days.`,
+          }
+        : found
     const other = problem.severity !== 'note' && shown.get(/^fencing|^\S+ \S+/.exec(at.text)?.[0] ?? '')
     if (!own || !other || other.output.time < own.time || !isSameCluster(own, other.output)) return problem
     // A guest whose start fails is starting at each retry, and one that is disabled still does not run.

@@ -28,11 +28,22 @@ export function messageTroubles(lines: readonly Line[]): readonly Trouble[] {
     if (routine.test(at.text)) continue
     const known = explanationOf(at.text) ?? generalExplanationOf(at.text)
     const what = `The output has "${at.text.slice(0, longestQuote).replace(/\.$/, '')}".`
-    if (!known) unknown.push(trouble('open', at, `${what} Muster does not know this error.`, lookUp))
+    const data = { headline: what, ...kindOf(at.text) }
+    if (!known) unknown.push({ ...trouble('open', at, `${what} Muster does not know this error.`, lookUp), ...data })
     else if (!found.has(known.text))
-      found.set(known.text, trouble(severities[known.severity], at, `${what} ${known.text}`, known.advice))
+      found.set(known.text, {
+        ...trouble(severities[known.severity], at, `${what} ${known.text}`, known.advice),
+        ...data,
+        explanation: known.text,
+      })
   }
   return [...found.values(), ...unknown.slice(0, mostUnknown)].map(one => about('message', one))
+}
+
+/** Recognises the errors of tools that a start or stop of the cluster bears on. */
+function kindOf(message: string): Pick<Trouble, 'kind'> {
+  if (message.startsWith('Error: error running crm_mon')) return { kind: 'no-status' }
+  return /not ready - no quorum|has no quorum/.test(message) ? { kind: 'refused-without-quorum' } : {}
 }
 
 const lookUp = 'look this message up, and add the log of that node for that time'
@@ -43,13 +54,19 @@ function isLogged(text: string): boolean {
   return program !== undefined && (program !== 'pacemaker' || isDaemonLine(text))
 }
 
-/** Adds what a message means to a problem that quotes it. Its advice comes before the general one. */
-export function withMeaning(problem: Trouble, message: string | undefined): Trouble {
+/** Adds what a message means to a problem that quotes it. Its advice comes before the general one, or before `then`. */
+export function withMeaning(problem: Trouble, message: string | undefined, then = problem.next): Trouble {
   const known = message === undefined ? undefined : meaningOf(message)
   if (!known) return problem
-  const rest = known.advice ? problem.next?.replace(/^remove that cause, and /, '') : problem.next
+  const rest = known.advice ? then : problem.next
   const next = [known.advice, rest].filter(Boolean).join(' Then ')
-  return { ...problem, meaning: `${problem.meaning} ${known.text}`, ...(next && { next }) }
+  return {
+    ...problem,
+    ...kindOf(message ?? ''),
+    explanation: known.text,
+    meaning: `${problem.meaning} ${known.text}`,
+    ...(next && { next }),
+  }
 }
 
 export function meaningOf(reason: string): Explanation | undefined {

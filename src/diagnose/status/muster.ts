@@ -59,7 +59,7 @@ export function withMusterCommands(troubles: readonly Trouble[], texts: readonly
     one.next && files.has(one.file)
       ? {
           ...one,
-          meaning: one.meaning.replace(leftUncleanly, mayBeMember),
+          ...(one.kind === 'lost' && { kind: 'unclean', meaning: one.meaning.replace(leftUncleanly, mayBeMember) }),
           next: counterparts.reduce((next, pair) => next.replace(...pair), one.next),
         }
       : one,

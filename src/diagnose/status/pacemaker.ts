@@ -9,7 +9,7 @@ import { fencingTrouble, lastFencings } from './fencings.ts'
 import { ailingTroubles, idleTroubles, lacksDevice, pendingTroubles } from './resources.ts'
 import { splitIn } from './split.ts'
 import { presentViews } from './succession.ts'
-import { inactive, type Line, past, type Trouble, trouble } from './trouble.ts'
+import { hasKind, inactive, type Line, ofKind, past, type Trouble, trouble } from './trouble.ts'
 import { isAiling, isDevice, isInMaintenance, isIntended, isStopped, uncleanAmong, type View } from './view.ts'
 
 /** Diagnoses and compares the present views, with causes before their effects. `isComplete`: corosync has all its votes. */
@@ -36,7 +36,7 @@ export function pacemakerTroubles(views: readonly View[], isComplete: boolean): 
   const fault =
     shown.find(({ severity }) => severity === 'error') ??
     shown.find(({ resource, topic }) => resource && topic !== 'threshold') ??
-    shown.find(({ meaning }) => / is (?:offline|in standby)\.$/.test(meaning))
+    shown.find(one => hasKind(one, 'offline', 'standby'))
   return fault ? [past(fault, 'a later output does not show it'), ...now] : now
 }
 
@@ -82,10 +82,13 @@ function ofCluster({ coordinator, lines, nodes, instances }: View): readonly Tro
         'once they are to run, reset stop-all-resources',
       )
     if (/^\*+ Resource management is DISABLED/.test(at.text) && !stopsAll)
-      return inactive(
-        at,
-        'Resource management is disabled: nothing is recovered.',
-        'once the maintenance is over, reset maintenance-mode',
+      return ofKind(
+        'maintenance-mode',
+        inactive(
+          at,
+          'Resource management is disabled: nothing is recovered.',
+          'once the maintenance is over, reset maintenance-mode',
+        ),
       )
     if (noDeviceWarning.test(at.text) && hasDevice)
       return trouble(
@@ -94,11 +97,14 @@ function ofCluster({ coordinator, lines, nodes, instances }: View): readonly Tro
         'pcs warns that there is no fence device, but the status lists one. Some versions overlook a device in a group.',
       )
     if (noDeviceWarning.test(at.text))
-      return trouble(
-        'error',
-        at,
-        'Fencing is enabled and there is no fence device, so by default nothing starts. Without one, the cluster could not recover a resource safely.',
-        'configure a fence device',
+      return ofKind(
+        'no-fence-device',
+        trouble(
+          'error',
+          at,
+          'Fencing is enabled and there is no fence device, so by default nothing starts. Without one, the cluster could not recover a resource safely.',
+          'configure a fence device',
+        ),
       )
     const [, daemon] = /^(corosync|pacemaker|sbd): (?:inactive|failed)\//.exec(at.text) ?? []
     if (daemon && daemon !== 'sbd' && coordinator && at.text.includes('inactive'))
@@ -158,7 +164,12 @@ function ofQuorum({ coordinator, nodes, instances, lines }: View): readonly Trou
   if (coordinator?.name === 'NONE') {
     const meaning =
       'No DC is elected, so nothing is decided. That is normal only for a short time, as for some 20 s after a start, when all nodes are also shown as unclean. If it lasts, corosync usually forms no stable ring, or the controller keeps failing.'
-    return [trouble('error', coordinator.at, meaning, 'corosync-quorumtool -s; journalctl -b -u corosync -u pacemaker')]
+    return [
+      ofKind(
+        'no-dc',
+        trouble('error', coordinator.at, meaning, 'corosync-quorumtool -s; journalctl -b -u corosync -u pacemaker'),
+      ),
+    ]
   }
   if (coordinator?.quorate && nodes.get(coordinator.name)?.state.startsWith('offline')) {
     const meaning = `${coordinator.name} is the DC, and is shown as offline. That lasts a moment during its start or shutdown. If it stays, its controller is stuck, and the cluster may decide nothing.`
@@ -196,7 +207,7 @@ function ofQuorum({ coordinator, nodes, instances, lines }: View): readonly Trou
     : ': by default it runs no resources and fences no node'
   const meaning = `The partition of ${coordinator.name} has no quorum${effect}. ${cause}`
   const next = 'corosync-quorumtool -s; start the missing nodes, or look at the firewall (UDP 5405 by default)'
-  return [trouble('error', coordinator.at, meaning, next)]
+  return [ofKind('inquorate', trouble('error', coordinator.at, meaning, next))]
 }
 
 function ofNodes(view: View, isComplete: boolean): readonly Trouble[] {
@@ -243,7 +254,8 @@ function ofNodes(view: View, isComplete: boolean): readonly Trouble[] {
         `crm_node -l; only if corosync.conf no longer has it, crm_node --force -R ${shellWord(name)}`,
       )
     }
-    if (state.includes('offline')) return inactive(at, `${name} is offline.`, `systemctl status pacemaker on ${name}`)
+    if (state.includes('offline'))
+      return ofKind('offline', inactive(at, `${name} is offline.`, `systemctl status pacemaker on ${name}`))
     const log = 'crm_mon -1rf lists the failure; remove its cause, then crm_resource --cleanup'
     if (state.includes('on-fail'))
       return trouble(
@@ -259,7 +271,7 @@ function ofNodes(view: View, isComplete: boolean): readonly Trouble[] {
     }
     const [mode] = /standby|maintenance|pending/.exec(state) ?? []
     if (mode === 'pending') return trouble('note', at, `${name} has not joined yet.`)
-    return mode ? inactive(at, `${name} is in ${mode}.`) : []
+    return mode ? ofKind(mode === 'standby' ? mode : 'maintenance', inactive(at, `${name} is in ${mode}.`), [name]) : []
   })
   return [...doubled, ...listed]
 }
@@ -291,6 +303,7 @@ function uncleanTrouble(name: string, at: Line, isOnline: boolean, wasTried: boo
         : !isOnline
           ? leftUncleanly
           : 'It is online, so an action such as a stop failed there, or its fencing was requested.'
+  const kind = isOnline || stop || view.nodes.get(name)?.isRemote ? 'unclean' : 'lost'
   const hasNoDevice =
     lacksDevice(view) || (view.lines.some(({ text }) => noDeviceWarning.test(text)) && !view.instances.some(isDevice))
   const bySsh = view.instances.some(({ agent = '' }) => /^stonith:(?:external\/)?ssh$/.test(agent))
@@ -311,14 +324,20 @@ function uncleanTrouble(name: string, at: Line, isOnline: boolean, wasTried: boo
           : `If it stays unclean, its fencing is probably failing, usually ${usually}.`
   if (!wasTried && !hasNoDevice && isInMaintenance(view)) {
     const held = `${name} is unclean: until it is fenced, what it ran is not started elsewhere. ${cause} The cluster fences no node while maintenance-mode is on.`
-    return trouble('error', at, held, `to have ${name} fenced and its resources recovered, reset maintenance-mode`)
+    return ofKind(
+      kind,
+      trouble('error', at, held, `to have ${name} fenced and its resources recovered, reset maintenance-mode`),
+    )
   }
   const word = shellWord(name)
   const look = hasNoDevice
     ? 'configure a fence device'
     : `stonith_admin --history ${word} --verbose; stonith_admin --list ${word}`
   const meaning = `${name} is unclean: until it is fenced, what it ran is not started elsewhere. ${cause} ${obstacle}`
-  return trouble('error', at, meaning, `${look}; only once it is surely off, stonith_admin --confirm ${word}`)
+  return ofKind(
+    kind,
+    trouble('error', at, meaning, `${look}; only once it is surely off, stonith_admin --confirm ${word}`),
+  )
 }
 
 function ofConnectivity({ attributes }: View): readonly Trouble[] {

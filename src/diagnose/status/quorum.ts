@@ -1,6 +1,6 @@
 import { some } from '../../advise/cib/finding.ts'
 import { dateIn } from './dates.ts'
-import { about, followedBy, type Line, type Trouble, trouble } from './trouble.ts'
+import { about, followedBy, type Line, ofKind, type Trouble, trouble } from './trouble.ts'
 
 /** One output of corosync-quorumtool, `pvecm status` or corosync-qdevice-tool. A number that it lacks is NaN. */
 interface Votes {
@@ -201,11 +201,14 @@ function ofQuorum(
         ? 'The output of the votes is incomplete.'
         : `${quorate ? 'Quorate' : 'No quorum'}; ${Number.isNaN(total) ? 'the number of votes present is not shown' : `the total of the votes is ${total}, and the rest of the count is incomplete`}.`
     return [
-      trouble(
-        quorate === false ? 'error' : 'open',
-        at,
-        quorate === false ? `${meaning} ${cause}` : meaning,
-        'corosync-quorumtool -s',
+      ofKind(
+        quorate === false ? 'inquorate' : undefined,
+        trouble(
+          quorate === false ? 'error' : 'open',
+          at,
+          quorate === false ? `${meaning} ${cause}` : meaning,
+          'corosync-quorumtool -s',
+        ),
       ),
       ...device,
     ]
@@ -219,7 +222,7 @@ function ofQuorum(
   if (!quorate) {
     const blocked = `No quorum, so activity is blocked${isProxmox ? ', /etc/pve is read-only and no guest starts' : ''}: ${votes}`
     const report = (rest: string, next = links) => [
-      about('no-quorum', trouble('error', at, blocked + rest, next)),
+      about('no-quorum', { ...trouble('error', at, blocked + rest, next), kind: 'inquorate', detail: votes + rest }),
       ...device,
     ]
     if (flags.includes('WaitForAll') && total >= needed)
@@ -245,7 +248,10 @@ function ofQuorum(
   // The device comes first, as the cause of a missing vote.
   return [
     ...device,
-    trouble('error', at, `Quorate, but only ${votes}${margin}.${cause}`, device.length > 0 ? undefined : links),
+    ofKind(
+      'votes-missing',
+      trouble('error', at, `Quorate, but only ${votes}${margin}.${cause}`, device.length > 0 ? undefined : links),
+    ),
   ]
 }
 

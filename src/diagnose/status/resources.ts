@@ -3,9 +3,8 @@ import { edgesOf } from '../../advise/cib/graph.ts'
 import { shellWord } from '../../core/shell.ts'
 import { keepsStopped, statusLine } from '../../formats/cib/text/status-lines.ts'
 import { isInfinite, meaningOfInfinity, meaningOfResult, usualCauseOf } from '../meanings/agent-results.ts'
-import { stoppedLead } from './placements.ts'
 import { plannedStart } from './simulation.ts'
-import { about, inactive, type Trouble, trouble } from './trouble.ts'
+import { about, inactive, ofKind, type Trouble, trouble } from './trouble.ts'
 import {
   type Instance,
   isAiling,
@@ -215,7 +214,13 @@ export function idleTroubles(view: View): readonly Trouble[] {
   const stopped = down.filter(one => !(hasOwnEntry && isDevice(one)))
   const next = `${why} ${shellWord(stopped[0]?.resource ?? '')}`
   return [
-    ...report('open', stopped, stoppedLead, stopped[0] && causeOfStop(view), next),
+    ...report('open', stopped, 'Stopped, and not shown as disabled', stopped[0] && causeOfStop(view), next).map(one =>
+      ofKind(
+        'stopped',
+        one,
+        stopped.map(({ resource }) => resource),
+      ),
+    ),
     ...report(
       'open',
       instances.filter(one => one.words.includes('ORPHANED') && !isStopped(one)),
@@ -231,12 +236,12 @@ export function idleTroubles(view: View): readonly Trouble[] {
           (!isAiling(one) || isOnlyMonitorFailed(one)) && (isUnmanaged(one.words) || isUnmanaged(one.set?.at.text)),
       ),
       'Not managed, so neither moved nor recovered',
-    ).map(one => about('inactive', one)),
+    ).map(one => about('inactive', ofKind('unmanaged', one))),
     ...report(
       'note',
       instances.filter(one => isStopped(one) && /disabled|target-role/.test(one.words)),
       'Disabled, and therefore stopped',
-    ).map(one => about('inactive', one)),
+    ).map(one => about('inactive', ofKind('disabled', one))),
     ...ofHidden(view),
     ...ofSurplus(view),
     ...ofBrief(view),

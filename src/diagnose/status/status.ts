@@ -22,6 +22,7 @@ import { boothTroubles, ticketTroubles } from './tickets.ts'
 import { manualRunTroubles, toolTroubles } from './tools.ts'
 import { disorderTroubles, withLaterCommands } from './transcript.ts'
 import type { Line, StatusText, Trouble } from './trouble.ts'
+import { ofKind } from './trouble.ts'
 import { unitTroubles } from './units.ts'
 import { unwrapped } from './unwrapped.ts'
 import { isAiling, isDevice, isStopped, uncleanAmong, viewsOf } from './view.ts'
@@ -64,7 +65,7 @@ function shownIn(texts: readonly StatusText[]): readonly Trouble[] {
     ...sbdTroubles(lines),
     ...boothTroubles(lines),
     ...drbdTroubles(texts),
-    ...unitTroubles(texts),
+    ...unitTroubles(texts).map(one => ofKind('unit', one)),
     ...disorderTroubles(lines),
   ]
   return sortedTroubles(all)

@@ -45,7 +45,7 @@ function inOrder(views: readonly View[]): readonly View[] {
   return isDated ? views.toSorted((a, b) => (a.updated ?? 0) - (b.updated ?? 0)) : views
 }
 
-/** An output says nothing of the resources that it omits, and the majority nothing of a minority that it does not see. */
+/** A later status replaces an earlier one only if it covers the same resources and partition. */
 function canReplace(later: View, earlier: View): boolean {
   if (!isShown(earlier)) return true
   const listsResources = ({ instances, isIdle }: View) => instances.length > 0 || isIdle

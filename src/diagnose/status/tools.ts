@@ -1,8 +1,8 @@
 import { shellWord } from '../../core/shell.ts'
-import { meaningOfResult } from '../meanings/agent-results.ts'
-import { comparerOf, standing } from './ha-manager.ts'
+import { isOfExitCode, meaningOfResult } from '../meanings/agent-results.ts'
+import { comparerOf } from './ha-manager.ts'
 import { withMeaning } from './messages.ts'
-import { about, type Line, type StatusText, type Topic, type Trouble, trouble } from './trouble.ts'
+import { about, type Line, quotedEnd, type StatusText, type Trouble, trouble } from './trouble.ts'
 import { unitsIn } from './units.ts'
 
 /** `$1` stands for a group of the pattern. In `next`, `"$1"` is that group as an argument of a command. */
@@ -11,14 +11,14 @@ type Row = readonly [
   severity: Trouble['severity'],
   meaning: string,
   next?: string | undefined,
-  topic?: Topic,
+  data?: Pick<Trouble, 'topic' | 'kind'>,
 ]
 
 const managers = 'systemctl status pve-ha-crm pve-ha-lrm watchdog-mux'
 
 /** Lines of `ha-manager status`, Proxmox's tasks, `sbd list`, `dlm_tool ls` and corosync-qdevice-tool, and what the tools print instead of a status. */
 const rows: readonly Row[] = [
-  [/^TASK ERROR: (.*?)\.?$/, 'error', 'A task of Proxmox VE failed: "$1".', undefined, 'run'],
+  [/^TASK ERROR: (.*?)\.?$/, 'error', `A task of Proxmox VE failed${quotedEnd('$1')}`, undefined, { topic: 'run' }],
   [
     /^file \S+storage\.cfg line \d+ \(skip section '[^']*'\): unsupported type '([\w-]+)'$/,
     'open',
@@ -30,6 +30,7 @@ const rows: readonly Row[] = [
     'error',
     '$1 has no quorum, so HA does nothing there. Too many of the other nodes are down or out of reach.',
     'pvecm status',
+    { kind: 'refused-without-quorum' },
   ],
   [
     /^(master|lrm) (\S+) \(old timestamp - dead\?.*/,
@@ -60,14 +61,14 @@ const rows: readonly Row[] = [
     'note',
     '$1 is in maintenance mode.',
     'to end that, ha-manager crm-command node-maintenance disable "$1"',
-    'inactive',
+    { topic: 'inactive' },
   ],
   [
     /^fencing disarmed\b.*/,
     'open',
     'HA is disarmed, so it fences no node and recovers no guest. An operator has requested that.',
     'once the work is over, ha-manager crm-command arm-ha',
-    'inactive',
+    { topic: 'inactive' },
   ],
   [
     /^service (\S+) \(([\w.-]+), error\)$/,
@@ -110,12 +111,14 @@ const rows: readonly Row[] = [
     'error',
     'The unit $1 has failed. Its own messages before that usually give the reason.',
     'journalctl -b -u $1',
+    { kind: 'unit' },
   ],
   [
     /^new status .*\b(?:wait_condition 1 |wait )(fencing|quorum)$/,
     'error',
     'A lockspace of dlm waits for $1, so what uses its locks hangs. A node has left, and dlm recovers only with quorum and after that node was fenced.',
     "dlm_tool status; stonith_admin --history '*' --verbose",
+    { kind: 'locks-await-fencing' },
   ],
   [
     /^flags 0x[\da-f]{8} (?:\w+,)*kern_stop\b.*/,
@@ -128,7 +131,7 @@ const rows: readonly Row[] = [
     'note',
     'A move has left a constraint for $1, which pins it to a node or keeps it off one.',
     'once it may run anywhere again, pcs resource clear "$1"',
-    'inactive',
+    { topic: 'inactive', kind: 'move-constraint' },
   ],
   [
     /^Following stonith devices have the 'method' option set to 'cycle'.*: '([^']+)'.*/,
@@ -183,12 +186,14 @@ const rows: readonly Row[] = [
     'error',
     'corosync does not run on this node, or the user may not reach it. Usually it was not started since the boot, or its start has failed.',
     'journalctl -b -u corosync',
+    { kind: 'corosync-down' },
   ],
   [
     /^(?:ERROR: status: crm_mon \(rc=\d+\): )?(?:Error: cluster is not (?:currently running|available) on this node|(?:crm_mon: )?(?:Error: )?Connection to cluster failed).*/,
     'error',
     'Pacemaker does not run on this node, or the user may not reach it. Usually the cluster was not started since the boot, or corosync or sbd failed to start.',
     'journalctl -b -u corosync -u pacemaker; if it was never started, pcs cluster start or crm cluster start',
+    { kind: 'pacemaker-down' },
   ],
 ]
 
@@ -207,12 +212,15 @@ export function manualRunTroubles(lines: readonly Line[]): readonly Trouble[] {
     if (action) {
       // Newer versions put the agent's reason into the result.
       const [, code, name, given] = /^(\d+) \(([^:]+): (.*?)\.?\)$/.exec(result ?? '') ?? []
-      const meaning = meaningOfResult(action, /\d+|[a-z ]+/.exec(result ?? '')?.[0])
+      const [exit = ''] = /\d+|[a-z ]+/.exec(result ?? '') ?? []
+      const meaning = meaningOfResult(action, exit)
       const what = `Run by hand, the ${action} of ${resource} returned ${given ? `${code} (${name})` : result}.`
       const next = `read the agent's output below that line, and the log of the service; --full or -VV traces the agent of ${resource}`
       const failure = trouble('error', at, what + meaning, next)
-      found.push(given ? withReason(failure, given) : failure)
-      unexplained = given ? undefined : failure
+      // The agent's own reason replaces the general meaning of its exit code.
+      const bare = isOfExitCode(exit) ? { ...failure, meaning: what } : failure
+      found.push(given ? withReason(bare, given) : failure)
+      unexplained = given ? undefined : bare
     } else if (reason !== undefined) {
       if (unexplained) found.splice(-1, 1, withReason(unexplained, reason))
       else found.push(withMeaning(trouble('open', at, `The agent gave the reason "${reason}".`), reason))
@@ -223,7 +231,7 @@ export function manualRunTroubles(lines: readonly Line[]): readonly Trouble[] {
 }
 
 function withReason(failure: Trouble, reason: string): Trouble {
-  const meaning = `${failure.meaning.replace(/ That means .*/, '')} The agent gave the reason "${reason}".`
+  const meaning = `${failure.meaning} The agent gave the reason "${reason}".`
   const next =
     "remove that cause, and run the action again. An agent lacks some of the cluster's variables when it is run by hand, so compare the failed actions in crm_mon -1rf"
   return withMeaning({ ...failure, meaning, next }, reason)
@@ -242,12 +250,14 @@ export function toolTroubles(
   const compared = comparerOf(lines)
   const problems = withAbortReasons(lines).flatMap(at => {
     const found = troubleIn(at, inactive, isComplete)
-    return found ? compared(at, found) : []
+    const isRefusal = at.text.includes("command 'ha-manager ")
+    return (found ? [compared(at, found)].flat() : []).map(problem => ({
+      problem,
+      rank: problem.kind === 'long-silent' ? 2 : Number(isRefusal),
+    }))
   })
   // HA refuses a request because of an earlier failure, which therefore comes first. A fault of weeks ago is seldom the question.
-  const rank = ({ meaning }: Trouble) =>
-    meaning.includes(standing) ? 2 : Number(meaning.includes("command 'ha-manager "))
-  return problems.sort((a, b) => rank(a) - rank(b))
+  return problems.sort((a, b) => a.rank - b.rank).map(({ problem }) => problem)
 }
 
 /** `inactive` has the state of each unit that does not run, by its name and host. */
@@ -268,12 +278,14 @@ function troubleIn(at: Line, inactive: ReadonlyMap<string, string>, isComplete: 
     const meaning = `The HA ${manager} of ${node} has an old timestamp. corosync misses no vote, so the node is up, unless it was removed or the expected votes were lowered: usually ${unit} does not run there, or its clock is wrong.`
     return trouble('error', at, meaning, `systemctl status ${unit} and timedatectl on ${node}`)
   }
-  const [pattern, severity, meaning, next, topic] = rows.find(([one]) => one.test(at.text)) ?? []
+  const [pattern, severity, meaning, next, data] = rows.find(([one]) => one.test(at.text)) ?? []
   if (!pattern || !severity || !meaning) return undefined
   const groups = pattern.exec(at.text) ?? []
   const found = {
     ...trouble(severity, at, at.text.replace(pattern, meaning), next && filled(next, groups)),
-    ...(topic && { topic }),
+    ...data,
+    ...(data?.topic === 'run' && groups[1] && { quoted: groups[1] }),
+    ...(data?.kind === 'move-constraint' && { names: groups.slice(1) }),
   }
   return next ? found : withMeaning(found, at.text)
 }

@@ -1,7 +1,18 @@
 import { explanationOf } from '../meanings/lookup.ts'
 import { dateIn } from './dates.ts'
 import { isMessage } from './messages.ts'
-import { inactive, type Line, past, type StatusText, type Trouble, trouble } from './trouble.ts'
+import {
+  firstAndRest,
+  hasKind,
+  inactive,
+  type Line,
+  ofKind,
+  type ProblemKind,
+  past,
+  type StatusText,
+  type Trouble,
+  trouble,
+} from './trouble.ts'
 import { sameTime } from './view.ts'
 
 // A file may be the transcript of a shell, with outputs from before and after a repair.
@@ -27,30 +38,32 @@ export function commandIn(line: string): Command | undefined {
 }
 
 const starts = /\b(?:(?:pcs|crm) cluster start|systemctl (?:re)?start (?:corosync|pacemaker|pve-)|pvecm e(?:xpected)? )/
-const isDown = /^(?:Pacemaker|corosync) does not run on this node|^The output has "Error: error running crm_mon/
 
-/** Each of these commands may end the problems that match its second pattern. */
-const repairs: readonly (readonly [command: RegExp, problem: RegExp])[] = [
+/** Each of these commands may end the problems of these kinds. */
+const repairs: readonly (readonly [command: RegExp, ...kinds: ProblemKind[]])[] = [
+  [starts, 'inquorate', 'refused-without-quorum', 'no-dc', 'votes-missing', 'unit', 'pacemaker-down', 'corosync-down'],
+  [/\bdrbdadm .*\b(?:connect|attach|adjust)\b/, 'drbd', 'drbd-standalone', 'drbd-disconnected', 'drbd-blocked'],
   [
-    starts,
-    /^No quorum|has no quorum|not ready - no quorum|^No DC|^Quorate, but|^The unit |^(?:Pacemaker|corosync) does not run/,
+    /\b(?:pcs stonith confirm|stonith_admin .*(?:--confirm|-C\b)|dlm_tool fence_ack)/,
+    'lost',
+    'unclean',
+    'locks-await-fencing',
   ],
-  [/\bdrbdadm .*\b(?:connect|attach|adjust)\b/, /^(?:The \w+ of )?DRBD /],
-  [/\b(?:pcs stonith confirm|stonith_admin .*(?:--confirm|-C\b)|dlm_tool fence_ack)/, / is unclean|waits for fencing/],
-  [/\bpcs property set stonith-enabled/, /^Fencing is enabled and/],
-  [/\b(?:pcs (?:node|cluster) unstandby|crm node online)\b/, / is in standby\./],
-  [/\b(?:pcs node unmaintenance|crm node ready)\b/, / is in maintenance\./],
-  [/\bmaintenance-mode="?false|\bcrm maintenance off/, /^Resource management is disabled|^Not managed/],
-  [/\b(?:pcs|crm) resource manage /, /^Not managed/],
-  [/\b(?:pcs resource enable|crm resource start) /, /^Disabled, and/],
+  [/\bpcs property set stonith-enabled/, 'no-fence-device'],
+  [/\b(?:pcs (?:node|cluster) unstandby|crm node online)\b/, 'standby'],
+  [/\b(?:pcs node unmaintenance|crm node ready)\b/, 'maintenance'],
+  [/\bmaintenance-mode="?false|\bcrm maintenance off/, 'maintenance-mode', 'unmanaged'],
+  [/\b(?:pcs|crm) resource manage /, 'unmanaged'],
+  [/\b(?:pcs resource enable|crm resource start) /, 'disabled'],
 ]
 const cleanup = /\b(?:(?:pcs|crm) (?:resource|stonith) (?:cleanup|refresh)|crm_resource (?:--cleanup|-C))\b(.*)/
 
-function mayRepair(command: string, { meaning, resource }: Trouble): boolean {
+function mayRepair(command: string, problem: Trouble): boolean {
+  const { resource } = problem
   const names = cleanup.exec(command)?.[1]?.trim()
   if (names !== undefined)
     return resource !== undefined && (names === '' || names.split(/[\s=:]+|-clone\b/).includes(resource))
-  return repairs.some(([ofCommand, ofProblem]) => ofCommand.test(command) && ofProblem.test(meaning))
+  return repairs.some(([ofCommand, ...kinds]) => ofCommand.test(command) && hasKind(problem, ...kinds))
 }
 
 /** Finds the command that has stopped the cluster on the host of a run, unless a later one may have started it. */
@@ -63,8 +76,8 @@ function stopAmong(earlier: readonly Run[], { host }: Run): Run | undefined {
 }
 
 /** Whether `pcs status nodes` shows the end of a standby or maintenance. */
-function listsOnline({ command, text }: Run, { meaning }: Trouble): boolean {
-  const [, node] = /^(\S+) is in (?:standby|maintenance)\./.exec(meaning) ?? []
+function listsOnline({ command, text }: Run, problem: Trouble): boolean {
+  const node = hasKind(problem, 'standby', 'maintenance') ? problem.names?.[0] : undefined
   const [, online = ''] = (node && command === 'pcs status nodes' && /^[> ]{0,12}Online:(.*)/m.exec(text)) || []
   return node !== undefined && online.trim().split(' ').includes(node)
 }
@@ -115,15 +128,16 @@ export function withLaterCommands(
     const runs = ((!isNote || problem.topic === 'inactive') && transcripts.get(problem.file)) || []
     const index = runs.findLastIndex(({ line }) => line < problem.line)
     const [own, later] = [runs[index], runs.slice(index + 1)]
-    const stop = own && isDown.test(problem.meaning) && stopAmong(runs.slice(0, index), own)
+    const stop =
+      own && hasKind(problem, 'pacemaker-down', 'corosync-down', 'no-status') && stopAmong(runs.slice(0, index), own)
     // Without an output after it, a later start may have failed.
     const start = later.find(({ command }) => starts.test(command))
     if (stop && !start?.isLast) {
-      const meaning = `${problem.meaning.replace(/\. .*/, '.')} The command in line ${stop.line} has stopped it.`
+      const meaning = `${firstAndRest(problem.meaning, problem.headline)[0]} The command in line ${stop.line} has stopped it.`
       if (start) return trouble('note', problem, `${meaning} That in line ${start.line} starts it again.`)
-      return inactive(problem, meaning, 'once it is to run again, start the cluster there')
+      return ofKind(problem.kind, inactive(problem, meaning, 'once it is to run again, start the cluster there'))
     }
-    const [, moved] = /^A move has left a constraint for (\S+),/.exec(problem.meaning) ?? []
+    const moved = problem.kind === 'move-constraint' ? problem.names?.[0] : undefined
     const clear = later.find(one => one.command === `pcs resource clear ${moved}` && !one.text.includes('Error'))
     if (clear)
       return trouble(
@@ -148,11 +162,11 @@ export function withLaterCommands(
 }
 
 /** Whether a run that was not interrupted has only known messages, with other meanings than that of a problem. */
-function hasOtherMessage({ text }: Run, { topic, meaning }: Trouble): boolean {
+function hasOtherMessage({ text }: Run, { topic, explanation }: Trouble): boolean {
   if (topic !== 'message' || text.includes('^C')) return false
   const messages = text.split('\n', mostCommands).filter(line => isMessage(line.slice(0, 2_000).trim()))
   const known = messages.map(line => explanationOf(line.slice(0, 2_000).trim()))
-  return known.length > 0 && known.every(one => one !== undefined && !meaning.includes(one.text))
+  return known.length > 0 && known.every(one => one !== undefined && one.text !== explanation)
 }
 
 /**

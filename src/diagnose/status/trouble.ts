@@ -1,5 +1,5 @@
 /** A problem that a status shows, or a condition that its reader might mistake for one. */
-export interface Trouble {
+export interface Trouble extends Problem {
   /** An `error` is a present fault, `open` cannot be decided from the status, and a `note` is past or intended. */
   readonly severity: 'error' | 'open' | 'note'
   readonly file: string
@@ -14,6 +14,29 @@ export interface Trouble {
   readonly time?: string
   readonly topic?: Topic
 }
+
+/** The data of a problem. Later passes decide by these fields, and never by its sentences. */
+export interface Problem {
+  readonly kind?: ProblemKind
+  /** The nodes, links, peers or resources that a problem of this kind concerns. */
+  readonly names?: readonly string[]
+  /** The first sentence, where a later pass replaces the others, or where it quotes a full stop. */
+  readonly headline?: string
+  /** The reason of an agent or a task, with which the first sentence ends. */
+  readonly quoted?: string
+  /** The evidence without the conclusion, for an answer that has drawn it already. */
+  readonly detail?: string
+  /** The meaning of the message that the problem quotes. */
+  readonly explanation?: string
+}
+
+/** The kinds of problems that another output, a command or a log may qualify. A `lost` node is unclean because it has left. */
+export type ProblemKind =
+  | ('inquorate' | 'refused-without-quorum' | 'votes-missing' | 'no-dc' | 'link-down' | 'loopback')
+  | ('corosync-down' | 'pacemaker-down' | 'no-status' | 'unit' | 'long-silent')
+  | ('lost' | 'unclean' | 'locks-await-fencing' | 'no-fence-device' | 'offline' | 'standby' | 'maintenance')
+  | ('maintenance-mode' | 'unmanaged' | 'disabled' | 'stopped' | 'instance-barred' | 'unmonitored' | 'move-constraint')
+  | ('drbd' | 'drbd-standalone' | 'drbd-disconnected' | 'drbd-blocked' | 'drbd-constraint')
 
 /**
  * - `inactive`: a node, resource or ticket is switched off, which may be why a resource does not run.
@@ -63,6 +86,35 @@ export function trouble(severity: Trouble['severity'], { file, line }: Place, me
   return { severity, file, line, meaning, ...(next !== undefined && { next }) }
 }
 
+export function ofKind(kind: ProblemKind | undefined, problem: Trouble, names?: readonly string[]): Trouble {
+  return { ...problem, ...(kind && { kind }), ...(names && { names }) }
+}
+
+export function hasKind(problem: Problem | undefined, ...kinds: readonly ProblemKind[]): boolean {
+  return problem?.kind !== undefined && kinds.includes(problem.kind)
+}
+
+export function problemOf({ kind, names, headline, quoted, detail }: Problem): Problem {
+  return {
+    ...(kind && { kind }),
+    ...(names && { names }),
+    ...(headline && { headline }),
+    ...(quoted && { quoted }),
+    ...(detail && { detail }),
+  }
+}
+
+/** Ends a sentence with a quoted reason. */
+export function quotedEnd(reason: string): string {
+  return `: "${reason}".`
+}
+
+/** Splits a text after its first sentence. */
+export function firstAndRest(text: string, headline?: string): [first: string, rest: string] {
+  const first = headline ?? /^.*?[\w")]\.(?= )/.exec(text)?.[0] ?? text
+  return [first, text.slice(first.length + 1)]
+}
+
 export function about(topic: Topic, problem: Trouble): Trouble {
   return { ...problem, topic }
 }
@@ -77,7 +129,7 @@ export function past(problem: Trouble, evidence: string): Trouble {
   const then = problem.meaning.replace(/"[^"]*"| now(?=[.,;])/g, found =>
     found === ' now' ? ' in that output' : found,
   )
-  const note = trouble('note', problem, `${then} That is past: ${evidence}.`)
+  const note = { ...trouble('note', problem, `${then} That is past: ${evidence}.`), ...problemOf(problem) }
   // Something that was only switched off was no fault.
   return problem.topic === 'inactive' ? note : about('past', note)
 }

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { nearest } from '../nearest.ts'
+import type { CibDiagnostic } from './assumption.ts'
 import { findDefect } from './defects.ts'
 import { tooManyInstances } from './instances.ts'
 import { upgraded } from './upgrade.ts'
@@ -8,7 +9,7 @@ import { childrenOf, type Element, readXml, within } from './xml.ts'
 /** `root` is absent when there is an error. */
 export interface ReadCib {
   readonly root: Element | undefined
-  readonly diagnostics: readonly Diagnostic[]
+  readonly diagnostics: readonly CibDiagnostic[]
 }
 
 /** The limit applies to each diagnostic code separately. */

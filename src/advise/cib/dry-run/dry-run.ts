@@ -17,7 +17,7 @@ import { documentOf } from '../../../policy/document.ts'
 import { idOf, unameOf, withSection } from '../../../policy/edits/tree.ts'
 import { grouped } from '../../../policy/lookup.ts'
 import { type PlacementChange, placementChanges } from '../../../report/placement-changes.ts'
-import { ignoredFindings, ignoredText } from '../ignored.ts'
+import { ignoredIn, ignoredText } from '../ignored.ts'
 import { type Placements, placementsByResource } from '../overview.ts'
 import { scopeOf } from '../search/cluster-search.ts'
 import { counterexampleOf } from '../search/counterexamples.ts'
@@ -338,6 +338,6 @@ function warningsOf({ scene, scope, subject }: Settled): readonly string[] {
       ? ['Nothing can start: fencing is enabled, and there is no fence device.']
       : []),
     ...sentences,
-    ...ignoredFindings(subject).map(ignoredText),
+    ...ignoredIn(subject).map(ignoredText),
   ]
 }

@@ -1,4 +1,4 @@
-import type { Wording, Wordings } from '../fact.ts'
+import type { DecisionCause, Stated, Wording, Wordings } from '../fact.ts'
 
 /** In a pattern, `<node>` and the like stand for a name that is captured as that detail. */
 function line(kind: Wording[0], pattern: RegExp, fixed: Wording[2] = {}): Wording {
@@ -109,4 +109,25 @@ export const muster: Wordings = {
       /(?:[\w.:-]+ (?:start|stop|monitor|promote|demote|notify|reboot|off|on): |gathering: |\S+\.xml:\d|[\w-]+ is ignored: ).*/,
     ),
   ],
+}
+
+const causes: readonly (readonly [DecisionCause, RegExp])[] = [
+  ['dependency-unplaced', /is placed nowhere/],
+  ['shutdown', / is shutting down$/],
+  ['standby', / is in standby$/],
+  ['on-fail-standby', /\(on-fail=standby\)$/],
+  ['on-fail-stop', /on-fail says/],
+  ['active-twice', /^it is active on /],
+  ['no-quorum', /no quorum/],
+  ['command', /left by a move or ban|or ban command/],
+  ['disabled', /target-role/],
+  ['deleted', /^it is no longer configured$/],
+  ['dependency', /^required /],
+  ['failure', /fail count|has failed/],
+]
+
+/** Parses the reason that the daemon has logged for a decision. */
+export function decisionDetails(why: string): Pick<Stated, 'cause' | 'count'> {
+  const [cause] = causes.find(([, pattern]) => pattern.test(why)) ?? []
+  return { ...(cause && { cause }), ...(cause === 'active-twice' && { count: `${why.split(' and ').length}` }) }
 }

@@ -139,7 +139,7 @@ function nodes(draft: Draft, status: Status): void {
       add(one.attributes.attribute === '#uname' ? one.attributes.value : one.attributes.node, one)
     for (const one of draft.resources.values()) for (const name of fencedBy(one)) add(name, one)
     for (let n = 1; draft.nodes.size < 2; n++) add(`node${n}`, top)
-    draft.assume(top, `the text does not list the nodes: assuming ${some([...draft.nodes.keys()].sort())}`)
+    draft.assume(top, `the text does not list the nodes: assuming ${some([...draft.nodes.keys()].sort())}`, 'nodes')
   }
   const ids = new Set([...draft.nodes.values()].map(one => one.attributes.id))
   let next = 1
@@ -169,10 +169,10 @@ function fencing(draft: Draft, status: Status): void {
     return
   const silent = 'the text shows neither a fence device nor stonith-enabled'
   if (status.active.length === 0 && (status.idle || draft.complete.has('resources'))) {
-    draft.assume(top, `${silent}, and nothing runs: assuming the default, true`)
+    draft.assume(top, `${silent}, and nothing runs: assuming the default, true`, 'fencing')
   } else if (draft.complete.has('resources')) {
     draft.setProperties(pairsAt(status.at ?? top, { 'stonith-enabled': 'false' }))
-    draft.assume(top, `${silent}, and yet resources run: assuming stonith-enabled=false`)
+    draft.assume(top, `${silent}, and yet resources run: assuming stonith-enabled=false`, 'fencing')
   } else if (!draft.resources.has(device)) {
     const resource = draft.define('primitive', device, top, { class: 'stonith', type: 'fence_unknown' })
     addMonitors(resource, false)
@@ -184,6 +184,7 @@ function fencing(draft: Draft, status: Status): void {
     draft.assume(
       top,
       `${silent}: a working device is assumed (${device}). Without one nothing starts, unless stonith-enabled is false`,
+      'fencing',
     )
   }
 }
@@ -220,6 +221,8 @@ function promotion(draft: Draft, status: Status): void {
     draft.assume(
       clone,
       'the text has no promotion scores: assuming that any node may be promoted, and that agents prefer one that already is',
+      'promotion',
+      promoted.length === 0 ? clone.attributes.id : undefined,
     )
   }
 }

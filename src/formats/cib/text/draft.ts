@@ -1,3 +1,4 @@
+import type { Assumed } from '../assumption.ts'
 import { mayHold } from '../defects.ts'
 import {
   type Attributes,
@@ -31,13 +32,17 @@ export class Draft {
   readonly created = new Set<DraftElement>()
   /** The sections that the text lists in full, so that an absent entry does not exist. */
   readonly complete = new Set<'nodes' | 'properties' | 'resources'>()
-  readonly assumptions = new Map<string, Position>()
+  readonly assumptions = new Map<
+    string,
+    { readonly at: Position; readonly assumed: Assumed; readonly names: string[] }
+  >()
   /** Resources that only constraints name, each with the defined one that is probably meant. */
   readonly misspelt = new Map<DraftElement, string>()
   #work = 0
 
-  assume(at: Position, what: string): void {
-    if (!this.assumptions.has(what)) this.assumptions.set(what, at)
+  assume(at: Position, what: string, assumed: Assumed = 'other', resource?: string): void {
+    if (!this.assumptions.has(what)) this.assumptions.set(what, { at, assumed, names: [] })
+    if (resource !== undefined) this.assumptions.get(what)?.names.push(resource)
   }
 
   spend(at: Position, elements: number): void {

@@ -27,6 +27,7 @@ export function fitToStatus(draft: Draft, status: Status): void {
   draft.assume(
     status.at ?? top,
     'a status shows no constraints: what runs is assumed to stay where it is, and what is stopped may be kept from starting by one',
+    'constraints',
   )
 }
 

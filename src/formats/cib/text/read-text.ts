@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { CibDiagnostic } from '../assumption.ts'
 import type { Element } from '../xml.ts'
 import { complete } from './assume.ts'
 import { readCommand } from './commands.ts'
@@ -22,7 +23,7 @@ const limits = { characters: 4 * 2 ** 20, lines: 100_000, ofStatement: 50_000, r
 export function readText(
   text: string,
   file: string,
-): { readonly root: Element | undefined; readonly diagnostics: readonly Diagnostic[] } {
+): { readonly root: Element | undefined; readonly diagnostics: readonly CibDiagnostic[] } {
   const lines = text.slice(0, limits.characters).split(/(?<=\n|\r(?!\n))/, limits.lines + 1)
   const diagnostic = (
     severity: Diagnostic['severity'],
@@ -96,9 +97,13 @@ export function readText(
           one,
           `${one.attributes.id} is named in a constraint but not defined; ${meant} is`,
         ),
+        names: [one.attributes.id ?? ''],
         hint: `write ${meant}, or add the definition of ${one.attributes.id}`,
       })),
-      ...[...draft.assumptions].map(([what, at]) => diagnostic('warning', 'CB009', at, what)),
+      ...[...draft.assumptions].map(([what, { at, ...data }]) => ({
+        ...diagnostic('warning', 'CB009', at, what),
+        ...data,
+      })),
     ]
     return { root, diagnostics }
   } catch (error) {

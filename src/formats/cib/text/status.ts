@@ -172,7 +172,11 @@ export class StatusReader {
     this.#nesting.close()
     this.#host = undefined
     if (this.status.shown.size === 0) return
-    this.#draft.assume(at, 'the text shows more than one status: the last that lists anything is taken for the present')
+    this.#draft.assume(
+      at,
+      'the text shows more than one status: the last that lists anything is taken for the present',
+      'latest-status',
+    )
     this.#earlier = this.status
     this.status = emptyStatus()
   }
