@@ -23,7 +23,7 @@ import {
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
 import {
   type Ending,
   type Job,
@@ -42,6 +42,7 @@ import { isSatellite } from '../policy/unpack/nodes.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 import { type Block, BlockShape, type Rule, type Value } from '../policy/values.ts'
 import { type Fencer, FencerShape } from '../survival/fencer.ts'
+import { cutOff } from '../survival/quorum.ts'
 import { historyAt, storeHistory, withFailCount, withOperation } from '../survival/reaction.ts'
 import {
   type Defect,
@@ -66,7 +67,7 @@ import type { Service, Survey } from '../survival/survey.ts'
 const file = 'spec/survival/faults.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/survival/faults.mu:18 */
+/** spec/survival/faults.mu:19 */
 export type Event =
   | Rec & { readonly kind: 'NodeLost'; readonly host: number }
   | Rec & { readonly kind: 'Standby'; readonly host: number }
@@ -87,7 +88,7 @@ export type Event =
 
 /**
  * The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
- * (spec/survival/faults.mu:40)
+ * (spec/survival/faults.mu:41)
  */
 export type Site_ = Rec & { readonly fencer: Fencer; readonly attributes: List<List<Block>> }
 
@@ -153,6 +154,7 @@ const MaintenanceOver$ = maker<Event>('kind', 'host')
 const TicketBack$ = maker<Event>('kind', 'ticket')
 const QuorumBack$ = maker<Event>('kind')
 const FailuresExpire$ = maker<Event>('kind')
+const Promotion$ = maker<Promotion>('name', 'number', 'score')
 const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Defect$ = maker<Defect>('name', 'host', 'task')
@@ -172,7 +174,7 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
 /**
  * The faults that can occur in this state, limited to the given nodes, resources and fence devices.
- * (spec/survival/faults.mu:43)
+ * (spec/survival/faults.mu:44)
  */
 export function faultsAt(
   cluster: Situation,
@@ -222,7 +224,7 @@ export function faultsAt(
 
 /**
  * The ways in which a resource can fail on a node. Fence devices, connections and resources in containers never fail to stop.
- * (spec/survival/faults.mu:60)
+ * (spec/survival/faults.mu:61)
  */
 export function failuresOf(name2: string, h: number, service: Service): List<Event> {
   const threshold = service.threshold
@@ -236,7 +238,7 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
     : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
 }
 
-/** The repairs that can occur in this state. (spec/survival/faults.mu:69) */
+/** The repairs that can occur in this state. (spec/survival/faults.mu:70) */
 export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   let all: List<Event> = new List<Event>(cluster.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
   all = concat(
@@ -250,7 +252,7 @@ export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   return size(expiringResources(cluster, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:77 */
+/** spec/survival/faults.mu:78 */
 export function isRepair(event: Event): boolean {
   return event.kind === 'NodeBack' ||
     event.kind === 'StandbyOver' ||
@@ -260,7 +262,7 @@ export function isRepair(event: Event): boolean {
     same(event, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:86) */
+/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:87) */
 export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, event: Event): Situation {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -335,7 +337,7 @@ export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, eve
   return alter(cluster, { silent: union(cluster.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:116) */
+/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:117) */
 export function asRecorded(cib: Cib): Situation {
   return alter(stateWithoutFaults(
     alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => withPendingCompleted(n))) }),
@@ -348,32 +350,32 @@ export function asRecorded(cib: Cib): Situation {
 
 /**
  * Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
- * (spec/survival/faults.mu:124)
+ * (spec/survival/faults.mu:125)
  */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '126:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '127:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
 /**
  * Brings all nodes up, grants all tickets and records past quorum (`panics`, no-quorum-panic). Failures, standby and maintenance remain.
- * (spec/survival/faults.mu:129)
+ * (spec/survival/faults.mu:130)
  */
 export function bringAllUp(cluster: Situation, setup: Site_): Situation {
   let cluster2: Situation = cluster
   const satellites = setOf<number>(
-    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '130:78'))),
+    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '131:78'))),
   )
   for (const h2 of union(ringNodes(cluster2.cib), satellites).items) {
-    if (!isUp(itemAt(cluster2.cib.nodes, h2, '132:17'))) {
+    if (!isUp(itemAt(cluster2.cib.nodes, h2, '133:17'))) {
       cluster2 = rejoinNode(cluster2, setup, h2)
     }
   }
   for (const h3 of union(ringNodes(cluster2.cib), satellites).items) {
     const transient = withoutAttributes(
-      concat(itemAt(cluster2.cib.nodes, h3, '135:39').transient, itemAt(setup.attributes, h3, '135:72')),
+      concat(itemAt(cluster2.cib.nodes, h3, '136:39').transient, itemAt(setup.attributes, h3, '136:72')),
       setOf<string>(['shutdown', 'terminate']),
     )
     cluster2 = alter(cluster2, {
@@ -381,8 +383,8 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
         nodes: replaceAt(
           cluster2.cib.nodes,
           h3,
-          asOnline(itemAt(cluster2.cib.nodes, h3, '136:38'), alter(historyAt(cluster2, h3), { transient })),
-          '136:5',
+          asOnline(itemAt(cluster2.cib.nodes, h3, '137:38'), alter(historyAt(cluster2, h3), { transient })),
+          '137:5',
         ),
       }),
     })
@@ -398,9 +400,35 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
 }
 
 /**
+ * Replaces the promotion scores of a resource with those that its agent is known to set on each node.
+ * (spec/survival/faults.mu:145)
+ */
+export function withPromotionScores(cluster: Situation, name2: string, scores: SortedMap<number, number>): Situation {
+  let cluster2: Situation = cluster
+  for (const [h, score] of pairs(scores)) {
+    const others = new List<Promotion>(
+      itemAt(cluster2.cib.nodes, h, '147:30').promotions.items.filter(p => p.name !== name2),
+    )
+    cluster2 = alter(cluster2, {
+      cib: alter(cluster2.cib, {
+        nodes: replaceAt(
+          cluster2.cib.nodes,
+          h,
+          alter(itemAt(cluster2.cib.nodes, h, '148:5'), {
+            promotions: append(others, Promotion$({ name: name2, number: null, score })),
+          }),
+          '148:5',
+        ),
+      }),
+    })
+  }
+  return cluster2
+}
+
+/**
  * The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
  * `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
- * (spec/survival/faults.mu:145)
+ * (spec/survival/faults.mu:154)
  */
 export function withConfiguration(cluster: Situation, other: Cib): Situation {
   const removed = without(
@@ -425,7 +453,7 @@ export function withConfiguration(cluster: Situation, other: Cib): Situation {
 
 /**
  * Removes the failures, promotion scores and history of these resources from a node.
- * (spec/survival/faults.mu:161)
+ * (spec/survival/faults.mu:170)
  */
 export function withoutResources(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
@@ -443,7 +471,7 @@ export function withoutResources(node: NodeEntry, names: SortedSet<string>): Nod
 
 /**
  * The tickets that constraints name. An `Unowned` constraint requires that the site does not own its ticket.
- * (spec/survival/faults.mu:172)
+ * (spec/survival/faults.mu:181)
  */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
@@ -463,7 +491,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
- * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:186)
+ * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:195)
  */
 export function withPendingCompleted(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -479,14 +507,14 @@ export function withPendingCompleted(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:195 */
+/** spec/survival/faults.mu:204 */
 export function asCompleted(o: Outcome): Outcome {
   return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
 }
 
 /**
  * The cluster as the partition `side` sees it, once it has lost all other members.
- * (spec/survival/faults.mu:201)
+ * (spec/survival/faults.mu:210)
  */
 export function partitionOf(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
@@ -494,23 +522,30 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
-        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '204:52')), '204:21'),
+        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '213:52')), '213:21'),
       }),
     })
   }
   return updateQuorumAndDc(cluster)
 }
 
+/** The cluster as the node `h` sees it, once it is cut off from the others. (spec/survival/faults.mu:218) */
+export function isolatedView(cluster: Situation, h: number): Situation {
+  const voting = cluster.voting
+  if (voting !== null) return partitionOf(alter(cluster, { voting: cutOff(voting) }), setOf<number>([h]))
+  return partitionOf(cluster, setOf<number>([h]))
+}
+
 /**
  * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
- * (spec/survival/faults.mu:209)
+ * (spec/survival/faults.mu:224)
  */
 export function disconnectNode(cluster: Situation, survey: Survey, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '210:14')
+  const node = itemAt(cluster2.cib.nodes, h, '225:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '213:5') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '228:5') }),
     })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     return cluster2
@@ -522,7 +557,7 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
   }
   if (!optionsOf(cluster2.cib).fencing) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '220:43') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '235:43') }),
     })
   }
   cluster2 = kindOf(node) === 'remote'
@@ -538,11 +573,11 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
 
 /**
  * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
- * (spec/survival/faults.mu:228)
+ * (spec/survival/faults.mu:243)
  */
 export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '229:14')
+  const node = itemAt(cluster2.cib.nodes, h, '244:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
   cluster2 = alter(cluster2, {
@@ -554,12 +589,12 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
           alter(node, { promotions: List.of<Promotion>() }),
           alter(emptyHistory, {
             transient: withoutAttributes(
-              itemAt(setup.attributes, h, '235:36'),
+              itemAt(setup.attributes, h, '250:36'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '232:3',
+        '247:3',
       ),
     }),
   })
@@ -571,7 +606,7 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
   return cluster2
 }
 
-/** spec/survival/faults.mu:245 */
+/** spec/survival/faults.mu:260 */
 export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -579,15 +614,15 @@ export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet:
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        withNodeFlag(itemAt(cluster2.cib.nodes, h, '246:40'), name2, isSet),
-        '246:3',
+        withNodeFlag(itemAt(cluster2.cib.nodes, h, '261:40'), name2, isSet),
+        '261:3',
       ),
     }),
   })
   return cluster2
 }
 
-/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:252) */
+/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:267) */
 export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(cluster, {
     defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -596,7 +631,7 @@ export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<n
 
 /**
  * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
- * (spec/survival/faults.mu:256)
+ * (spec/survival/faults.mu:271)
  */
 export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -612,7 +647,7 @@ export function monitorOf(cluster: Situation, name2: string, h: number): Job | n
   return null
 }
 
-/** spec/survival/faults.mu:270 */
+/** spec/survival/faults.mu:285 */
 export function monitorOperation(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -630,7 +665,7 @@ export function monitorOperation(of2: History, interval: number, expected: numbe
 
 /**
  * Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
- * (spec/survival/faults.mu:285)
+ * (spec/survival/faults.mu:300)
  */
 export function failMonitor(cluster: Situation, name2: string, h: number): Situation {
   const job = monitorOf(cluster, name2, h)
@@ -649,7 +684,7 @@ export function failMonitor(cluster: Situation, name2: string, h: number): Situa
 
 /**
  * The resources that have failures and a failure-timeout. A failed stop does not expire.
- * (spec/survival/faults.mu:301)
+ * (spec/survival/faults.mu:316)
  */
 export function expiringResources(cluster: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
@@ -663,14 +698,14 @@ export function expiringResources(cluster: Situation, survey: Survey): SortedSet
 
 /**
  * Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
- * (spec/survival/faults.mu:311)
+ * (spec/survival/faults.mu:326)
  */
 export function cleanUpResources(cluster: Situation, names: SortedSet<string>): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '316:32')).failures.items.map(f => f.name)),
+      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '331:32')).failures.items.map(f => f.name)),
     ).items) {
       cluster2 = storeHistory(cluster2, h, asProbedAgain(withFailuresCleared(historyAt(cluster2, h), name2), name2))
     }
@@ -680,7 +715,7 @@ export function cleanUpResources(cluster: Situation, names: SortedSet<string>): 
 
 /**
  * The probe after a cleanup replaces a failed last action. It is assumed to find the resource running if it may be.
- * (spec/survival/faults.mu:324)
+ * (spec/survival/faults.mu:339)
  */
 export function asProbedAgain(own: Own, name2: string): Own {
   return alter(own, {
@@ -694,7 +729,7 @@ export function asProbedAgain(own: Own, name2: string): Own {
   })
 }
 
-/** spec/survival/faults.mu:331 */
+/** spec/survival/faults.mu:346 */
 export function asProbe(o: Outcome, active: boolean): Outcome {
   return o.interval === 0 && showsFailure(o)
     ? alter(o, { task: 'monitor', status: 0, code: active ? 0 : 7, expected: 7 })

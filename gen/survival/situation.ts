@@ -1,12 +1,13 @@
 // Written by `npm run gen` from spec/survival/situation.mu. Do not edit.
 
-import { alter, dropKeys, emptySet, first, has, indices, only, put, size, take } from '../../src/core/ops.ts'
+import { alter, dropKeys, emptySet, first, has, indices, only, put, take } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import { type Cib, CibShape, type NodeEntry } from '../policy/cib.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 import { type Block, type Value, emptyContext, merged, textValue } from '../policy/values.ts'
+import { type Voting, VotingShape, defaultVoting, isQuorate, settleVoting } from '../survival/quorum.ts'
 
 /**
  * The state of a cluster that `muster check CIB.xml` explores: its CIB, and the faults that the CIB does not record.
@@ -15,15 +16,16 @@ import { type Block, type Value, emptyContext, merged, textValue } from '../poli
 const file = 'spec/survival/situation.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** An operation of a resource that fails on a node every time. (spec/survival/situation.mu:8) */
+/** An operation of a resource that fails on a node every time. (spec/survival/situation.mu:9) */
 export type Defect = Rec & { readonly name: string; readonly host: number; readonly task: string }
 
 /**
  * One state of the search. Here and in the other files, a node (`host`, `h`) is an index into the CIB's list of nodes.
- * (spec/survival/situation.mu:11)
+ * (spec/survival/situation.mu:12)
  */
 export type Situation = Rec & {
   readonly cib: Cib
+  readonly voting: Voting | null
   readonly defects: SortedSet<Defect>
   readonly silent: SortedSet<string>
   readonly away: SortedSet<number>
@@ -51,6 +53,7 @@ export const SituationShape: RecordShape = {
   tag: false,
   fields: [
     { name: 'cib', shape: CibShape },
+    { name: 'voting', shape: { kind: 'option', of: VotingShape } },
     { name: 'defects', shape: { kind: 'set', of: DefectShape } },
     { name: 'silent', shape: { kind: 'set', of: { kind: 'text' } } },
     { name: 'away', shape: { kind: 'set', of: { kind: 'int' } } },
@@ -65,6 +68,7 @@ export const SituationShape: RecordShape = {
 const Value$ = maker<Value>('text', 'truth', 'score', 'ms', 'number', 'thousandths')
 const Situation$ = maker<Situation>(
   'cib',
+  'voting',
   'defects',
   'silent',
   'away',
@@ -78,10 +82,11 @@ const Situation$ = maker<Situation>(
 /** The attribute value "1", which also counts as true. */
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/survival/situation.mu:27 */
+/** spec/survival/situation.mu:30 */
 export function stateWithoutFaults(cib: Cib): Situation {
   return Situation$({
     cib,
+    voting: null,
     defects: emptySet<Defect>(),
     silent: emptySet<string>(),
     away: emptySet<number>(),
@@ -95,40 +100,38 @@ export function stateWithoutFaults(cib: Cib): Situation {
 
 /**
  * The node's `#kind` attribute: "cluster", "remote" or "container". A satellite, which has no connection resource, counts as "remote".
- * (spec/survival/situation.mu:41)
+ * (spec/survival/situation.mu:45)
  */
 export function kindOf(node: NodeEntry): string {
   return isSatellite(node) ? 'remote' : textValue(merged(take(node.permanent, 1), emptyContext), '#kind', 'cluster')
 }
 
-/** The corosync nodes. Any other node is online only while its connection is. (spec/survival/situation.mu:45) */
+/** The corosync nodes. Any other node is online only while its connection is. (spec/survival/situation.mu:49) */
 export function ringNodes(cib: Cib): SortedSet<number> {
-  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '45:81')) === 'cluster'))
+  return setOf<number>(indices(cib.nodes).items.filter(h => kindOf(itemAt(cib.nodes, h, '49:81')) === 'cluster'))
 }
 
-/** The corosync nodes that are online. (spec/survival/situation.mu:48) */
+/** The corosync nodes that are online. (spec/survival/situation.mu:52) */
 export function members(cib: Cib): SortedSet<number> {
-  return only(ringNodes(cib), h => isUp(itemAt(cib.nodes, h, '48:73')))
+  return only(ringNodes(cib), h => isUp(itemAt(cib.nodes, h, '52:73')))
 }
 
-/** spec/survival/situation.mu:50 */
+/** spec/survival/situation.mu:54 */
 export function isUp(node: NodeEntry): boolean {
   const p = node.peer
   if (p !== null) return p.online > 0 && p.member > 0
   return false
 }
 
-/**
- * Recomputes quorum and the DC after a membership change. In a cluster of two, each node is quorate alone, as with corosync's
- * `two_node`. (spec/survival/situation.mu:57)
- */
+/** Recomputes quorum and the DC after a membership change. (spec/survival/situation.mu:60) */
 export function updateQuorumAndDc(cluster: Situation): Situation {
   let cluster2: Situation = cluster
   const up = members(cluster2.cib)
-  const all = size(ringNodes(cluster2.cib))
-  cluster2 = alter(cluster2, {
-    cib: alter(cluster2.cib, { quorate: !cluster2.outvoted && (all === 2 || 2 * size(up) > all) }),
-  })
+  const voting = cluster2.voting ?? defaultVoting(ringNodes(cluster2.cib))
+  if (cluster2.voting !== null) {
+    cluster2 = alter(cluster2, { voting: settleVoting(voting, up) })
+  }
+  cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { quorate: !cluster2.outvoted && isQuorate(voting, up) }) })
   if (!has(up, cluster2.cib.coordinator ?? -1)) {
     cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { coordinator: first(up) }) })
     for (const h of ringNodes(cluster2.cib).items) {
@@ -137,21 +140,21 @@ export function updateQuorumAndDc(cluster: Situation): Situation {
           nodes: replaceAt(
             cluster2.cib.nodes,
             h,
-            alter(itemAt(cluster2.cib.nodes, h, '65:9'), {
+            alter(itemAt(cluster2.cib.nodes, h, '69:9'), {
               permanent: replaceAt(
-                itemAt(cluster2.cib.nodes, h, '65:9').permanent,
+                itemAt(cluster2.cib.nodes, h, '69:9').permanent,
                 0,
-                alter(itemAt(itemAt(cluster2.cib.nodes, h, '65:9').permanent, 0, '65:9'), {
+                alter(itemAt(itemAt(cluster2.cib.nodes, h, '69:9').permanent, 0, '69:9'), {
                   values: put(
-                    itemAt(itemAt(cluster2.cib.nodes, h, '65:9').permanent, 0, '65:9').values,
+                    itemAt(itemAt(cluster2.cib.nodes, h, '69:9').permanent, 0, '69:9').values,
                     '#is_dc',
                     booleanValue(h === first(up)),
                   ),
                 }),
-                '65:9',
+                '69:9',
               ),
             }),
-            '65:9',
+            '69:9',
           ),
         }),
       })
@@ -160,19 +163,19 @@ export function updateQuorumAndDc(cluster: Situation): Situation {
   return cluster2
 }
 
-/** spec/survival/situation.mu:69 */
+/** spec/survival/situation.mu:73 */
 export function booleanValue(truth: boolean): Value {
   return Value$({ text: truth ? 'true' : 'false', truth, score: null, ms: null, number: null, thousandths: null })
 }
 
-/** spec/survival/situation.mu:89 */
+/** spec/survival/situation.mu:93 */
 export function withoutAttributes(blocks: List<Block>, names: SortedSet<string>): List<Block> {
   return new List<Block>(blocks.items.map(b => alter(b, { values: dropKeys(b.values, names) })))
 }
 
 /**
  * Sets or deletes a permanent node attribute. It is set in the first nvpair set, which has the built-in attributes and always applies.
- * (spec/survival/situation.mu:93)
+ * (spec/survival/situation.mu:97)
  */
 export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): NodeEntry {
   let node: NodeEntry = alter(given2, {
@@ -184,10 +187,10 @@ export function withNodeFlag(given2: NodeEntry, name2: string, isSet: boolean): 
       permanent: replaceAt(
         node.permanent,
         0,
-        alter(itemAt(node.permanent, 0, '98:14'), {
-          values: put(itemAt(node.permanent, 0, '98:14').values, name2, valueOne),
+        alter(itemAt(node.permanent, 0, '102:14'), {
+          values: put(itemAt(node.permanent, 0, '102:14').values, name2, valueOne),
         }),
-        '98:14',
+        '102:14',
       ),
     })
   }

@@ -4,12 +4,13 @@
 use cluster/outcomes: AgentResult, Job, NodeHistory, mayRun, showsFailure, withFailuresCleared, nodeHistoryOf, runs,
   emptyHistory
 use cluster/peers: asLost, asFenced, asOnline
-use policy/cib: Cib, History, NodeEntry, OpHistoryEntry
+use policy/cib: Cib, History, NodeEntry, OpHistoryEntry, Promotion
 use policy/unpack/nodes: isSatellite
 use policy/unpack/options: optionsOf
 use policy/scores: infinity
 use policy/values: NameValueSet
 use survival/fencer: Fencer
+use survival/quorum: cutOff
 use survival/reaction: storeHistory, historyAt, withOperation, withFailCount
 use survival/situation: Defect, ClusterState, withNodeFlag, isUp, kindOf, withoutAttributes, members, ringNodes,
   updateQuorumAndDc, stateWithoutFaults, valueOne
@@ -140,6 +141,14 @@ fn bringAllUp(inout cluster: ClusterState, setup: FixedSetup) {
   updateQuorumAndDc(cluster)
 }
 
+/// Replaces the promotion scores of a resource with those that its agent is known to set on each node.
+fn withPromotionScores(inout cluster: ClusterState, name: text, scores: map<int, int>) {
+  for h, score in scores {
+    let others = [p for p in cluster.cib.nodes[h].promotions where p.name != name]
+    cluster.cib.nodes[h].promotions := append(others, Promotion(name: name, number: None, score: score))
+  }
+}
+
 /// The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
 /// `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
 fn withConfiguration(cluster: ClusterState, other: Cib): ClusterState {
@@ -203,6 +212,12 @@ fn partitionOf(given: ClusterState, side: set<int>): ClusterState {
   var cluster = given with { lostNodes: given.lostNodes + others }
   for h in others { cluster.cib.nodes[h] := asLost(cluster.cib.nodes[h]) }
   return updateQuorumAndDc(cluster)
+}
+
+/// The cluster as the node `h` sees it, once it is cut off from the others.
+fn isolatedView(cluster: ClusterState, h: int): ClusterState = match cluster.voting {
+  Some(voting) => partitionOf(cluster with { voting: Some(cutOff(voting)) }, { h })
+  None => partitionOf(cluster, { h })
 }
 
 /// Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.

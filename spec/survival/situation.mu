@@ -3,6 +3,7 @@
 use policy/cib: Cib, NodeEntry
 use policy/unpack/nodes: isSatellite
 use policy/values: NameValueSet, Value, merged, emptyContext, textValue
+use survival/quorum: Voting, defaultVoting, isQuorate, settleVoting
 
 /// An operation of a resource that fails on a node every time.
 type Defect = { name: text, host: int, task: text }
@@ -10,6 +11,8 @@ type Defect = { name: text, host: int, task: text }
 /// One state of the search. Here and in the other files, a node (`host`, `h`) is an index into the CIB's list of nodes.
 type ClusterState as "Situation" = {
   cib: Cib,
+  // Without quorum settings, the defaults for the nodes of the CIB apply.
+  voting: Voting?,
   defects: set<Defect>,
   // These fence devices do not respond.
   unresponsive as "silent": set<text>,
@@ -27,6 +30,7 @@ type ClusterState as "Situation" = {
 fn stateWithoutFaults(cib: Cib): ClusterState =
   ClusterState(
     cib: cib,
+    voting: None,
     defects: {},
     unresponsive: {},
     lostNodes: {},
@@ -52,12 +56,12 @@ fn isUp(node: NodeEntry): bool = match node.nodeState {
   None => false
 }
 
-/// Recomputes quorum and the DC after a membership change. In a cluster of two, each node is quorate alone, as with corosync's
-/// `two_node`.
+/// Recomputes quorum and the DC after a membership change.
 fn updateQuorumAndDc(inout cluster: ClusterState) {
   let up = members(cluster.cib)
-  let all = size(ringNodes(cluster.cib))
-  cluster.cib.quorate := not cluster.quorumLost and (all == 2 or 2 * size(up) > all)
+  let voting = cluster.voting ?? defaultVoting(ringNodes(cluster.cib))
+  if cluster.voting != None { cluster.voting := Some(settleVoting(voting, up)) }
+  cluster.cib.quorate := not cluster.quorumLost and isQuorate(voting, up)
   if cluster.cib.coordinator ?? -1 not in up {
     cluster.cib.coordinator := first(up)
     for h in ringNodes(

@@ -1,5 +1,6 @@
 import { shellWord } from '../core/shell.ts'
 import { diagnose } from '../diagnose/diagnosis.ts'
+import type { FileFacts } from '../diagnose/facts/store.ts'
 import { hasUnnamedFact } from '../diagnose/facts/unnamed.ts'
 import { reportDiagnosis, reportRoutine } from '../diagnose/report/text.ts'
 import { constraintTroubles } from '../diagnose/status/constraints.ts'
@@ -11,7 +12,7 @@ import type { Teller } from '../diagnose/tellers.ts'
 import { isMonitorXml, looksLikeResourceList, looksLikeStatusPart } from '../formats/cib/recognise.ts'
 import { isFolder } from '../formats/input/archive.ts'
 import { outputIn } from '../formats/input/decoded.ts'
-import { hasLogLines, hasStatus, isLog, looksLikeMembership, notTrace } from '../formats/input/detect.ts'
+import { hasLogLines, hasStatus, isLog, looksLikeMembership, noLog, notTrace } from '../formats/input/detect.ts'
 import { decompressedHeadOf, statsOf, withFiles } from '../formats/input/files.ts'
 import { withoutMarkdown } from '../formats/input/plain-line.ts'
 import { collectedIn } from '../formats/input/support.ts'
@@ -92,11 +93,16 @@ async function explain(
     if (!kinds.some(Boolean) && named.includes(argument))
       process.stderr.write(`muster: ${nameOf(file)} was not read: it ${unreadBecause(file)}\n`)
   }
-  const tellers = await readLogSources(logs.map(logFileOf), undefined, nameOf, [], 'separately')
+  const idle: FileFacts[] = []
+  const tellers = await readLogSources(logs.map(logFileOf), undefined, nameOf, [], 'separately', idle)
   if (typeof tellers === 'string') return refuse(tellers)
   const troubles = troublesIn(statuses)
   const placements = await placementsOf([...stoppedIn(troubles), ...unplaceableIn(tellers)], cibs, nameOf)
-  const incident = await withReplays(diagnose(tellers, { statuses, configurations, placements }), tellers, sources)
+  const incident = await withReplays(
+    diagnose(tellers, { statuses, configurations, placements }, idle),
+    tellers,
+    sources,
+  )
   const now = sortedTroubles([...withPlacements(troubles, placements), ...constraintTroubles(configurations)])
   const [configuration] = logs.length + statuses.length === 0 ? configurations : []
   const names = [...statuses.map(({ file }) => file), ...logs.map(one => nameOf(logFileOf(one).file))]
@@ -169,7 +175,7 @@ function monitorXmlIn(text: string): string {
 
 function unreadBecause(file: string): string {
   const kind = notTrace(file) ?? 'a trace: use muster conform'
-  return kind.startsWith('not a log')
+  return kind === noLog
     ? 'has no log line, status or error that Muster recognises. Give log lines as they were written, with time and program'
     : `is ${kind}`
 }

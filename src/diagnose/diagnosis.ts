@@ -1,6 +1,7 @@
 import { duration } from './duration.ts'
 import { type Fact, isMarker } from './facts/fact.ts'
 import { type Present, presentFacts } from './facts/present.ts'
+import type { FileFacts } from './facts/store.ts'
 import { timelineOf } from './facts/timeline.ts'
 import { withWriters } from './facts/writers.ts'
 import { distinctBy } from './grouped.ts'
@@ -41,14 +42,18 @@ const ofMembership =
   /^(?:membership|shutdown|token|packets|flapping|link|stall|unsynchronised|corosync|mtu|foreign|no-ring|alone)$/
 
 /** The whole pipeline: the facts of all inputs are folded into a state, whose incidents are explained in checked statements. */
-export function diagnose(tellers: readonly Teller[], present: Present = {}): Diagnosis {
+export function diagnose(
+  tellers: readonly Teller[],
+  present: Present = {},
+  idle: readonly FileFacts[] = [],
+): Diagnosis {
   const files = [...new Set(tellers.flatMap(({ logs }) => logs.map(log => log.facts)))]
   const rings = ringTellers(tellers)
   const writers = rings.flatMap(({ node, known, logs }) =>
     logs.map(({ text, host, from, until }) => ({ file: text.file, host, id: known ? node : undefined, from, until })),
   )
   const logged = files.flatMap(({ facts }) => withWriters(facts, writers))
-  const { facts, ids, offsets } = timelineOf(logged, presentFacts(present))
+  const { facts, ids, offsets } = timelineOf([...logged, ...endsOfLostNodes(idle, logged)], presentFacts(present))
   const state = new State(facts)
   const outages = outagesIn(state)
   const { incidents, unexplained } = incidentsIn(state, outages)
@@ -78,4 +83,14 @@ export function diagnose(tellers: readonly Teller[], present: Present = {}): Dia
     ),
     dropped: files.reduce((sum, file) => sum + file.dropped, unexplained),
   }
+}
+
+/** A log without events matters only if it is all that there is of a node which the others have lost or fenced. */
+function endsOfLostNodes(idle: readonly FileFacts[], logged: readonly Fact[]): Fact[] {
+  const short = (name: string) => name.toLowerCase().replace(/\..*/, '')
+  const lost = new Set(
+    logged.flatMap(({ kind, node }) => (kind === 'node-lost' || kind === 'fenced' ? short(node) : [])),
+  )
+  for (const host of new Set(logged.map(one => one.host))) lost.delete(short(host))
+  return idle.flatMap(({ facts }) => facts.filter(({ host }) => lost.has(short(host))))
 }

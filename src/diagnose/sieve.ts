@@ -10,7 +10,8 @@ import { quickTest, requiredWords } from '../formats/required-words.ts'
 import { longestLine } from '../formats/text-lines.ts'
 import { type WordSearch, wordSearch } from '../formats/word-search.ts'
 import { complaint, factIn, readerOf } from './facts/match.ts'
-import { linesAfterReset } from './facts/read.ts'
+import { linesAfterFencing, linesAfterReset } from './facts/read.ts'
+import { earlyInBoot } from './facts/wordings/kernel.ts'
 import { lost } from './lines.ts'
 import { meaningsOf } from './meanings/lookup.ts'
 import { transitionPatterns, transitionPrograms } from './transitions.ts'
@@ -30,18 +31,18 @@ export async function* sieved(pieces: Pieces, untouched = untouchedBytes): Async
   let emptied = 0
   let last = ''
   let watched = 0
+  const isOfFenced = fencedHosts()
 
   function pass(line: string, bytes: Uint8Array | undefined, offset: number): string {
     const use = read > untouched ? useOf(line, bytes, offset) : 'unknown'
     if (use !== 'none' && mayBeReset.test(line)) watched = 2 * linesAfterReset
     if (use === 'unknown' && /^(?:-- |\0)/.test(line)) watched = Math.max(watched, 1)
-    if (use === 'none' && watched-- <= 0) {
+    if (!isOfFenced(line, use !== 'none') && use === 'none' && watched-- <= 0) {
       emptied++
       last = line
       return ''
     }
-    const kept =
-      use === 'unknown' || / Linux version |Cluster Engine/.test(line) ? flushed(line) : '\n'.repeat(emptied) + line
+    const kept = use === 'unknown' || mayBeStart.test(line) ? flushed(line) : '\n'.repeat(emptied) + line
     emptied = 0
     return `${kept}\n`
   }
@@ -73,6 +74,22 @@ export async function* sieved(pieces: Pieces, untouched = untouchedBytes): Async
   }
 }
 
+/** Returns a test that takes each line in turn, and says whether it names a node whose fencing was reported shortly before. */
+function fencedHosts(): (line: string, mayReport: boolean) => boolean {
+  let nodes: string[] = []
+  let left = 0
+  return (line, mayReport) => {
+    const parsed = mayReport && mayBeFencing.test(line) ? programLine(plainLine(line.trimEnd())) : undefined
+    const { kind, node } = (parsed && factIn(parsed)) ?? {}
+    if (kind === 'fenced' && node)
+      [nodes, left] = [[...new Set([node, ...nodes])].slice(0, mostFenced), linesAfterFencing + 1]
+    return left-- > 0 && nodes.some(one => line.includes(one))
+  }
+}
+
+const mayBeFencing = /fenc|stonith|terminated|is off|watchdog/i
+const mostFenced = 16
+
 /** Truncates a line to one byte over the limit, so that the reader still sees that it was too long. */
 function bounded(line: string): string {
   return line.length > longestLine ? line.slice(0, longestLine + 1) : line
@@ -93,6 +110,7 @@ function isDamaged(text: string): boolean {
 
 const corosyncTag = /\[(?:[A-Z]{2,6}|pcmk) {0,4}\]/
 const mayBeReset = /Rebooting system|watchdog expired|resets this machine/
+const mayBeStart = new RegExp(` Linux version |Cluster Engine|kernel: ${earlyInBoot.source.slice(1)}`)
 const mayBeLost = quickTest([lost])
 const mostWriters = 10_000
 

@@ -57,8 +57,11 @@ interface Looked {
   last?: string
 }
 
-/** Reads the facts of a file, and finds its hosts and their log formats. `note` receives a message for each part that was not read. */
-export async function survey(text: LogText, note?: (text: string) => void): Promise<HostLog[]> {
+/**
+ * Reads the facts of a file, and finds its hosts and their log formats. `note` receives a message for each part that was not read.
+ * A file without any event is added to `idle`, since it still shows until when its host ran.
+ */
+export async function survey(text: LogText, note?: (text: string) => void, idle?: FileFacts[]): Promise<HostLog[]> {
   const hosts = new Map<string | undefined, Looked>()
   const unread: string[] = []
   let [cut, reached] = [0, 0]
@@ -83,6 +86,7 @@ export async function survey(text: LogText, note?: (text: string) => void): Prom
   const named = [...hosts.keys()].filter(host => host !== undefined)
   const ringless = hosts.size === 0
   const all = ringless && !facts.facts.every(isMarker) ? [first(undefined)] : [...hosts.values()]
+  if (all.length === 0) idle?.push(facts)
   return all.map((one, i) => ({
     text,
     hasRest: i === 0,

@@ -7,7 +7,7 @@ test.each([
   ['pacemaker-controld  [...] notice: Hello', 'pacemaker-controld', undefined],
   ['  (qb_rb_open)    info: Hello', 'pacemaker', undefined],
 ])('the prefix of %s is removed', (line, program, host) => {
-  expect(programLine(line)).toEqual({ program, host, said: 'Hello' })
+  expect({ ...programLine(line), isGuessed: undefined }).toEqual({ program, host, said: 'Hello' })
 })
 
 test.each([

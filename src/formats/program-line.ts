@@ -5,6 +5,8 @@ export interface ProgramLine {
   readonly program: string
   readonly host?: string
   readonly said: string
+  /** The line names no program, and `program` is the likeliest for its form. */
+  readonly isGuessed?: true
   /** The node id that Muster writes behind the prefix of syslog. */
   readonly id?: string
   /** Present if the line states a severity of warning or worse. */
@@ -96,7 +98,7 @@ export function programLine(line: string): ProgramLine | undefined {
   if (!found) return undefined
   const said = restOf(line, found[0].length).replace(functionName, '').trim()
   const device = /client|ffsplit|error reply/i.test(said) ? 'corosync-qnetd' : 'corosync-qdevice'
-  return { program: found.groups?.timed ? device : 'pacemaker', said, ...levelIn(found[0]) }
+  return { program: found.groups?.timed ? device : 'pacemaker', isGuessed: true, said, ...levelIn(found[0]) }
 }
 
 /** Splits the severity off a message. */

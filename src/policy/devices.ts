@@ -2,6 +2,7 @@ import { mapOf } from '../core/value.ts'
 import type { Element } from '../formats/cib/xml.ts'
 import { documentOf } from './document.ts'
 import type { PolicyInput } from './input.ts'
+import { knownAgent } from './known-agents.ts'
 import { parametersIn } from './parameters.ts'
 
 /** A fence device. If `fences` is undefined, it is assumed to fence every node. */
@@ -11,11 +12,10 @@ interface FenceDevice {
   readonly fences: readonly string[] | undefined
 }
 
-/** Agents that report success without fencing, or that work only while the target is responsive. */
-const fakes = new Set(['null', 'external/null', 'ssh', 'external/ssh', 'fence_dummy', 'meatware'])
-
+/** Whether a success of the device means that its target has stopped. */
 export function isReal({ type }: FenceDevice): boolean {
-  return !fakes.has(type)
+  const { fencing } = knownAgent(type)
+  return fencing !== 'sham' && fencing !== 'gate'
 }
 
 export function devicesOf(root: Element, { resources }: PolicyInput): readonly FenceDevice[] {

@@ -32,17 +32,18 @@ export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> 
     )
     if (lines.length > 0) failures.push({ name, lines })
   }
-  const first = await reportedCases(path.join(folder, '..', '..', 'incidents'))
-  const second = await reportedCases(path.join(folder, '..', '..', 'incidents-2'))
-  failures.push(...first.failures, ...second.failures)
-  const played = runs.length + first.played + second.played
+  const reported = []
+  for (const name of ['incidents', 'incidents-2', 'incidents-3'])
+    reported.push(await reportedCases(path.join(folder, '..', '..', name)))
+  failures.push(...reported.flatMap(one => one.failures))
+  const played = reported.reduce((sum, one) => sum + one.played, runs.length)
   return {
     suite,
     matched: played - failures.length,
     played,
-    looks: 3 * runs.length + first.looks + second.looks,
+    looks: reported.reduce((sum, one) => sum + one.looks, 3 * runs.length),
     failures,
-    leftOut: [...first.leftOut, ...second.leftOut],
+    leftOut: reported.flatMap(one => one.leftOut),
   }
 }
 

@@ -4,14 +4,17 @@ import path from 'node:path'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { checkAdmission } from './admission.ts'
 import { checkAnswer } from './answers.ts'
+import { mistakes } from './mistakes.ts'
 import { comparePlacements } from './placements.ts'
 import { reductions, reductionsOnClone } from './reductions.ts'
+import { compareValidity } from './verified.ts'
 
 const suite = 'survival'
 
 /**
- * Tests `muster check CIB.xml` on published third-party configurations: its findings, and its placements against crm_simulate's. It also
- * checks which of them a node accepts, and compares the reduced search with the full one, on a number of random clusters that MUSTER_ROUNDS sets.
+ * Tests `muster check CIB.xml` on published third-party configurations: its findings, its placements against crm_simulate's, and its
+ * errors against crm_verify's. It also checks which of them a node accepts, and compares the reduced search with the full one,
+ * on a number of random clusters that MUSTER_ROUNDS sets.
  */
 export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const folder = corpus && path.join(corpus, 'cibs-as-published')
@@ -29,9 +32,11 @@ export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
     all.push(
       await checkAnswer(name, text),
       checkAdmission(name, text),
-      ...(simulates ? [comparePlacements(name, text)] : []),
+      ...(simulates ? [comparePlacements(name, text), await compareValidity(name, text)] : []),
     )
   }
+  if (simulates)
+    for (const [name, text] of [...mistakes, ...schedulerTests(folder)]) all.push(await compareValidity(name, text))
   const played = all.filter(one => one.leftOut === undefined)
   return {
     suite,
@@ -41,4 +46,11 @@ export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
     failures: played.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines })),
     leftOut: all.flatMap(({ name, leftOut }) => (leftOut === undefined ? [] : [{ name, reason: leftOut }])),
   }
+}
+
+/** The CIBs of Pacemaker's scheduler tests, with MUSTER_NIGHTLY. */
+function schedulerTests(published: string): (readonly [name: string, text: string])[] {
+  const folder = path.join(published, '..', 'pacemaker-scheduler', 'xml')
+  const names = process.env.MUSTER_NIGHTLY && existsSync(folder) ? readdirSync(folder).sort() : []
+  return names.map(name => [name, readFileSync(path.join(folder, name), 'utf8')])
 }

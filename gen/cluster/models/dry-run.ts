@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'a4138987cd1fce12bf257738de74476c41588745116858841d6e33bb43dc569e',
+  hash: 'd5725bdba921b73c1a0096589cd9a6130fa01f21fb5d71c76bc5ee98d93338fd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -16,6 +16,8 @@ test('the report of a cluster that survives shows every placement', async () => 
   const check = await checked({})
   expect(cibText(check)).toMatchInlineSnapshot(`
     "cib.xml  holds  2 nodes, 2 resources; up to 1 fault, 12 states
+      assuming: apart from the faults, each agent succeeds wherever it is placed; the fence devices
+        work; corosync.conf has two_node
       on b: web (stickiness)
       without a: a is fenced; nothing moves
       without b: b is fenced; web to a

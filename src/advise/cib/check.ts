@@ -12,6 +12,7 @@
 import { schedule } from '../../../gen/policy/scheduler.ts'
 import type { Verdict } from '../../explore/results/report.ts'
 import type { CibDiagnostic } from '../../formats/cib/assumption.ts'
+import { namesIn } from '../../formats/cib/read-cib.ts'
 import { repeatedIds } from '../../formats/cib/repeated-ids.ts'
 import type { Element } from '../../formats/cib/xml.ts'
 import { type Document, documentOf } from '../../policy/document.ts'
@@ -19,6 +20,7 @@ import { limitationsOf } from '../../policy/support/limitations.ts'
 import { count } from '../../report/check-text.ts'
 import { bySeverity } from '../../report/severity.ts'
 import type { Accepted } from '../corosync/accepted.ts'
+import { guessedRoles, type Premises, premisesOf, type QuorumSources } from './assumptions.ts'
 import { constraintFindings } from './constraints.ts'
 import { contradictionFindings } from './contradictions.ts'
 import { type CibFinding, finding } from './finding.ts'
@@ -27,10 +29,12 @@ import { ineffectiveFindings } from './ineffective.ts'
 import { leftoverFindings } from './leftovers.ts'
 import { type Overview, overviewOf } from './overview.ts'
 import { placementFindings } from './placement-findings.ts'
+import { ignoredResources, rejectedFindings, schemaFindings } from './rejected.ts'
 import { resourceFindings, unfencedFindings } from './resources.ts'
 import { type Bounds, type EarlyResults, searchCluster } from './search/cluster-search.ts'
 import { newTally, type Tally } from './search/reactor.ts'
 import { searchFindings } from './search-findings.ts'
+import { storageFindings } from './storage.ts'
 import { Subject } from './subject.ts'
 import { switchedOffFindings } from './switched-off.ts'
 import { ticketFindings } from './tickets.ts'
@@ -55,7 +59,9 @@ export interface Explored extends Required<Bounds>, Readonly<Tally> {
   readonly overview: Overview
 }
 
-export interface CibOptions extends Bounds {
+export interface CibOptions extends Bounds, QuorumSources {
+  /** The XML as it was written, to be validated against the schema. */
+  readonly xml?: Element | undefined
   /** Seconds since 1970. */
   readonly now: number
   readonly accepted?: Accepted
@@ -73,17 +79,26 @@ export async function checkCib(
   options: CibOptions,
 ): Promise<CibCheck> {
   const document = documentOf(root, options.now)
-  const read = [...diagnostics.map(readFinding), ...refusedFindings(document)]
+  const read = [...diagnostics.map(readFinding), ...refusedFindings(document), ...ignoredResources(document)]
   const refused = read.filter(one => one.property === 'valid')
   if (refused.length > 0 && !options.accepted?.reasons.has('valid'))
     return { file, verdict: 'violated', findings: refused, reasons: [], outdated: [] }
   const subject = new Subject(document)
+  const premises = premisesOf(subject, diagnostics, options)
+  // The recorded state of a replication replaces the promotion scores that the reader has assumed.
+  const areScoresKnown = premises.scores?.size && premises.assumptions.every(({ kind }) => kind !== 'promotion')
+  const remarks = read.filter(({ assumed }) => assumed !== 'promotion' || !areScoresKnown)
   const misspelt = read.flatMap(one => (one.property === 'defined' ? (one.names ?? []) : []))
+  // No remedy is given for a constraint that has the wrong name.
+  const misspelling = new Set(
+    subject.constraints.filter(one => namesIn(one).some(name => misspelt.includes(name))).map(one => one.line),
+  )
   // Skip the early overview, so that a warning about a misspelt name comes before the placement that it distorts.
   const isStatusOnly = diagnostics.some(({ assumed }) => assumed === 'constraints')
   const { found, stopped, ...search } = await explore(
     subject,
     misspelt.length > 0 || isStatusOnly ? { ...options, early: () => {} } : options,
+    premises,
   )
   // A status does not show the delays of fence devices.
   const overview = { ...search.explored.overview, ...(isStatusOnly && ({ fenceRace: false, assumed: true } as const)) }
@@ -94,16 +109,23 @@ export async function checkCib(
     ineffectiveFindings,
     contradictionFindings,
     ignoredFindings,
+    rejectedFindings,
     resourceFindings,
+    storageFindings,
     ticketFindings,
     timeoutFindings,
   ]
-  const advised = [...found, ...staticChecks.flatMap(find => find(subject))]
+  const hasNodes = subject.clusterNodes.length > 0
+  const advised = [
+    ...(options.xml ? schemaFindings(options.xml) : []),
+    ...(hasNodes ? found : []),
+    ...staticChecks.flatMap(find => find(subject)),
+  ]
     .filter(one => !isStatusOnly || one.property !== 'forgiven')
     // Notes would mostly be about the effects of the misspelling.
     .filter(one => misspelt.length === 0 || one.severity !== 'note')
-    .filter(one => !wordsIn(one.remedy ?? '').some(word => misspelt.includes(word)))
-  const { findings, outdated } = withAccepted([...read, ...advised, ...unsupportedFindings(root)], options.accepted)
+    .filter(one => !one.remedy || !one.lines.some(line => misspelling.has(line)))
+  const { findings, outdated } = withAccepted([...remarks, ...advised, ...unsupportedFindings(root)], options.accepted)
   const reasons = [
     ...(explored.searched < options.faults
       ? [
@@ -113,7 +135,13 @@ export async function checkCib(
     ...(diagnostics.some(one => one.code === 'CB008')
       ? ['some lines could not be parsed, and may change all that follows']
       : []),
-    ...(subject.input.nodes.length === 0 ? ['there are no nodes'] : []),
+    ...(hasNodes
+      ? []
+      : [
+          subject.input.nodes.length === 0
+            ? 'there are no nodes'
+            : 'there are no cluster nodes, which guest and remote nodes need',
+        ]),
   ]
   const counts = findings.some(one => one.severity !== 'note' && one.accepted === undefined)
   const verdict = counts ? 'violated' : reasons.length > 0 ? 'incomplete' : 'holds'
@@ -124,11 +152,7 @@ function limitHint(limit: boolean | string): string {
   return limit === 'time' ? '; raise --max-seconds to go on' : limit === 'states' ? '; raise --max-states to go on' : ''
 }
 
-function wordsIn(text: string): readonly string[] {
-  return text.split(/[\s,;:]+/)
-}
-
-async function explore(subject: Subject, options: CibOptions) {
+async function explore(subject: Subject, options: CibOptions, { assumptions, ...surroundings }: Premises) {
   const tally = newTally()
   let phase = ''
   let stopped: false | string = false
@@ -140,8 +164,15 @@ async function explore(subject: Subject, options: CibOptions) {
     phase = what
   }
   const early = (partial: EarlyResults) =>
-    options.early?.(overviewOf(subject, partial, schedule(partial.start.at.cib).work))
-  const results = await searchCluster(subject.document, subject.input, options, { tally, over }, onPhase, early)
+    options.early?.(overviewOf(subject, partial, schedule(partial.start.at.cib).work, assumptions))
+  const results = await searchCluster(
+    subject.document,
+    subject.input,
+    { ...options, ...surroundings },
+    { tally, over },
+    onPhase,
+    early,
+  )
   phase = 'trying remedies'
   const { start, sightings, reduced, searched } = results
   const { work } = schedule(start.at.cib)
@@ -153,7 +184,7 @@ async function explore(subject: Subject, options: CibOptions) {
       start.survey,
     )),
     ...placementFindings(subject, work, start.survey),
-    ...constraintFindings(subject, start.survey),
+    ...constraintFindings(subject, start.survey, guessedRoles(assumptions)),
   ]
   if (!found.some(one => one.property === 'runsOnce' && one.schedule.length > 0))
     found.push(...unfencedFindings(subject))
@@ -162,7 +193,7 @@ async function explore(subject: Subject, options: CibOptions) {
     searched,
     reduced,
     ...tally,
-    overview: overviewOf(subject, results, work),
+    overview: overviewOf(subject, results, work, assumptions),
   }
   return { explored, found, stopped }
 }

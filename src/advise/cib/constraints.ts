@@ -6,8 +6,15 @@ import { type CibFinding, finding, some } from './finding.ts'
 import { edgesOf, reachable } from './graph.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
-/** Finds colocations and orderings that probably do not do what was intended. `survey` describes the cluster before any fault. */
-export function constraintFindings(subject: Subject, survey: Survey): readonly CibFinding[] {
+/**
+ * Finds colocations and orderings that probably do not do what was intended.
+ * `survey` describes the cluster before any fault, in which the roles of the `guessed` primitives are assumed.
+ */
+export function constraintFindings(
+  subject: Subject,
+  survey: Survey,
+  guessed: readonly string[],
+): readonly CibFinding[] {
   const mandatory = subject.colocations.filter(one => isMandatory(one) && new Set(subject.ends(one)).size === 2)
   const later = edgesOf(
     subject.orders.map(one => {
@@ -36,7 +43,7 @@ export function constraintFindings(subject: Subject, survey: Survey): readonly C
       unordered.filter(one => !isAddress(subject.ends(one)[1], subject)),
       subject,
     ),
-    ...withoutColocation(subject, survey),
+    ...withoutColocation(subject, survey, new Set(guessed.map(name => subject.top(name)))),
     ...mandatory.flatMap(one => orderedOnStart(one, subject)),
   ]
 }
@@ -146,7 +153,7 @@ function withoutOrder(mandatory: readonly Colocation[], subject: Subject): CibFi
 }
 
 /** Finds orderings without a colocation. A resource that waits for a promotion almost always belongs on the promoted node. */
-function withoutColocation(subject: Subject, { services }: Survey): CibFinding[] {
+function withoutColocation(subject: Subject, { services }: Survey, guessed: ReadonlySet<string>): CibFinding[] {
   const where = (top: string) =>
     some(
       services.values.flatMap(one =>
@@ -161,7 +168,7 @@ function withoutColocation(subject: Subject, { services }: Survey): CibFinding[]
     if (subject.colocations.some(one => subject.ends(one).every(top => top === first || top === next))) return []
     const [primary, here, there] = [promotes ? `the promoted ${first}` : first, where(next), where(first)]
     const apart =
-      here && there && here !== there
+      here && there && here !== there && !guessed.has(first)
         ? `it runs on ${here}, and ${primary} on ${there}`
         : `it may run on a different node than ${primary}`
     const meaning = `${order.name} orders the start of ${next}, but does not colocate it: ${apart}.`

@@ -27,6 +27,7 @@ export const properties = {
   directed: 'colocation and ordering constraints have the same direction',
   together: 'ordered resources are colocated',
   ordered: 'colocated resources are ordered',
+  hasStorage: 'a resource runs with, and starts after, the storage that its parameters name',
   everywhere: 'clones run on all nodes',
   unprobed: 'a node that runs nothing is not probed',
   promotable: 'agents that need promotion are in promotable clones',

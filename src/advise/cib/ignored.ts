@@ -24,11 +24,13 @@ interface Ignored {
   readonly owner: string
   readonly line: number
   readonly remedy: string
+  /** crm_verify reports it as an error. */
+  readonly isRejected?: boolean
 }
 
 export function ignoredFindings(subject: Subject): readonly CibFinding[] {
-  return ignoredIn(subject).map(({ what, owner, line, remedy }) =>
-    finding('warning', 'known', [line], `Pacemaker ignores ${what} in ${owner}.`, remedy),
+  return ignoredIn(subject).map(({ what, owner, line, remedy, isRejected }) =>
+    finding(isRejected ? 'error' : 'warning', 'known', [line], `Pacemaker ignores ${what} in ${owner}.`, remedy),
   )
 }
 
@@ -107,7 +109,10 @@ function unknown(given: Settings, known: ReadonlySet<string>, owner: string): Ig
   return [...given].flatMap(([name, { value, line }]) => {
     if (known.has(name)) {
       const expected = expectedOf(name, value.toLowerCase())
-      return expected === undefined ? [] : ignored(`the value "${value}" of ${name}`, owner, line, `write ${expected}`)
+      const isRejected = known === clusterOptions || name === 'target-role' || name === 'requires'
+      return expected === undefined
+        ? []
+        : { ...ignored(`the value "${value}" of ${name}`, owner, line, `write ${expected}`), isRejected }
     }
     const meant = replacedOptions.get(name.replaceAll('_', '-')) ?? nearest(name.replaceAll('_', '-'), known)
     return meant === undefined ? [] : ignored(name, owner, line, `write ${meant} instead`)

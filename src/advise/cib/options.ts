@@ -42,7 +42,10 @@ export const replacedOptions: ReadonlyMap<string, string> = new Map([
 
 export const booleanOptions = new Set(
   `stonith-enabled fencing-enabled symmetric-cluster maintenance-mode start-failure-is-fatal startup-fencing concurrent-fencing
-  is-managed maintenance allow-migrate critical notify globally-unique ordered interleave promotable`.split(/\s+/),
+  is-managed maintenance allow-migrate critical notify globally-unique ordered interleave promotable stop-all-resources enable-acl
+  stop-orphan-resources stop-orphan-actions enable-startup-probes shutdown-lock have-watchdog remove-after-stop`.split(
+    /\s+/,
+  ),
 )
 export const scoreOptions = new Set([
   'resource-stickiness',
@@ -50,14 +53,25 @@ export const scoreOptions = new Set([
   'priority',
   'clone-max',
   'promoted-max',
+  'batch-limit',
+  'migration-limit',
+  'node-action-limit',
+  'stonith-max-attempts',
+  'pe-error-series-max',
+  'pe-warn-series-max',
+  'pe-input-series-max',
 ])
-export const durationOptions = new Set(['failure-timeout', 'timeout', 'stonith-timeout', 'cluster-recheck-interval'])
+export const durationOptions = new Set(
+  `failure-timeout timeout stonith-timeout cluster-recheck-interval priority-fencing-delay cluster-delay dc-deadtime
+  shutdown-lock-limit shutdown-escalation election-timeout transition-delay node-pending-timeout`.split(/\s+/),
+)
 
 export const enumOptions: ReadonlyMap<string, readonly string[]> = new Map(
   Object.entries({
     'no-quorum-policy': 'stop freeze ignore demote fence suicide',
     'stonith-action': 'reboot off poweroff',
     'placement-strategy': 'default utilization minimal balanced',
+    'node-health-strategy': 'none migrate-on-red only-green progressive custom',
     'target-role': 'started stopped promoted unpromoted master slave',
     'multiple-active': 'stop_start stop_only stop_unexpected block',
     requires: 'nothing quorum fencing unfencing',

@@ -2,9 +2,11 @@ import type { Deed } from '../../../gen/cluster/steps.ts'
 import { reasonsOf } from '../../../gen/policy/assign/node-scores.ts'
 import type { Colocation } from '../../../gen/policy/cib.ts'
 import { promoted, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
+import { confirms, type Fencer, kills } from '../../../gen/survival/fencer.ts'
 import type { Scene } from '../../../gen/survival/properties.ts'
 import { isUp, kindOf } from '../../../gen/survival/situation.ts'
 import type { Survey } from '../../../gen/survival/survey.ts'
+import type { Assumption } from './assumptions.ts'
 import { some } from './finding.ts'
 import { edgesOf } from './graph.ts'
 import type { EarlyResults } from './search/cluster-search.ts'
@@ -21,6 +23,8 @@ export type Placements = Readonly<Record<string, Where>>
 export interface Loss {
   readonly node: string
   readonly fenced: readonly string[]
+  /** The device reports success, but does not stop the node. */
+  readonly feigned?: true
   /** Whether recovery waits for a fencing action that fails. */
   readonly blocked: boolean
   readonly quorate: boolean
@@ -41,6 +45,7 @@ export interface Overview {
   readonly devices: readonly string[]
   readonly losses: readonly Loss[]
   readonly fenceRace: boolean
+  readonly assumptions: readonly Assumption[]
   /** Set if the input was only a status output, which shows neither constraints nor options. */
   readonly assumed?: true
 }
@@ -49,8 +54,10 @@ export function overviewOf(
   subject: Subject,
   { whole, start, recorded, losses, sightings }: EarlyResults,
   work: Work_,
+  assumptions: readonly Assumption[],
 ): Overview {
   return {
+    assumptions,
     nodes: subject.input.nodes.map(one => one.name),
     next: recorded?.scene.finish.kind === 'Rests' ? actionsText(recorded.scene.done.items, subject) : [],
     offline: recorded
@@ -59,7 +66,7 @@ export function overviewOf(
     resources: placementsByResource(start.survey, subject),
     reasons: placementReasons(start.survey, work, subject),
     devices: whole.devices.items,
-    losses: [...losses].map(([host, scene]) => lossOf(host, scene, subject)),
+    losses: [...losses].map(([host, scene]) => lossOf(host, scene, whole.site.fencer, subject)),
     fenceRace: sightings.some(one => one.violation.kind === 'FenceRace' && one.events.length === 1),
   }
 }
@@ -71,10 +78,11 @@ export function placementsByResource({ services }: Survey, subject: Subject): Pl
   return Object.fromEntries(all.map(([name, one]) => [name, { on: named(one.hosts), promoted: named(one.leaders) }]))
 }
 
-function lossOf(host: number, { at, survey, finish, done }: Scene, subject: Subject): Loss {
+function lossOf(host: number, { at, survey, finish, done }: Scene, fencer: Fencer, subject: Subject): Loss {
   return {
     node: subject.node(host),
     fenced: done.items.flatMap(one => (one.kind === 'Fences' && one.action !== 'on' ? subject.node(one.host) : [])),
+    ...(confirms(fencer, at, host) && !kills(fencer, at, host) && { feigned: true }),
     blocked: finish.kind === 'Waits',
     quorate: at.cib.quorate,
     resources: placementsByResource(survey, subject),

@@ -1,5 +1,6 @@
 import { type Colours, count, wrapped } from '../../report/check-text.ts'
 import { ink as terminal } from '../../search/explore-models.ts'
+import { assumptionText, guessedRoles } from './assumptions.ts'
 import type { CibCheck, Explored } from './check.ts'
 import { type CibFinding, namesWithVerb, some } from './finding.ts'
 import { edgesOf } from './graph.ts'
@@ -49,7 +50,11 @@ export function cibText(
   const lines = [
     `${ink.bold(file)}  ${mark}  ${ink.dim(extentText(explored))}`,
     ...(first ?? []),
-    ...[...reasons, ...predicted].flatMap(one => wrapped(`  ${one}`, 4)),
+    ...[
+      ...reasons,
+      ...(troubled ? [] : [`assuming: ${overview.assumptions.map(assumptionText).join('; ')}`]),
+      ...predicted,
+    ].flatMap(one => wrapped(`  ${one}`, 4)),
     ...(rest ?? []),
     ...(assumptions > 0
       ? [
@@ -81,18 +86,23 @@ function overviewText(overview: Overview): readonly string[] {
   const running = Object.entries(resources).filter(([name, { on }]) => on.length > 0 && !devices.includes(name))
   if (running.length === 0) return []
   if (overview.assumed && next.length > 0) return [needsConfiguration]
+  const guessed = guessedRoles(overview.assumptions).filter(name => resources[name]?.promoted.length)
+  const roleOf = (name: string) => (guessed.includes(name) ? 'if promoted here' : 'promoted')
   const placed = nodes.flatMap(node => {
     const here = running.flatMap(([name, { on, promoted }]) =>
-      on.includes(node) ? [[promoted.includes(node) ? 'promoted' : some(reasons[name] ?? []), name] as const] : [],
+      on.includes(node) ? [[promoted.includes(node) ? roleOf(name) : some(reasons[name] ?? []), name] as const] : [],
     )
     const groups = [...edgesOf(here)].map(([why, names]) => (why === '' ? some(names) : `${some(names)} (${why})`))
     return groups.length === 0 ? [] : `on ${node}: ${shortened(groups)}`
   })
   return [
-    ...(next.length > 0 ? [`next: ${shortened(next)}`] : []),
+    ...(guessed.length > 0
+      ? [`the input does not show where the agent promotes ${some(guessed)}, so this is one possible placement:`]
+      : []),
+    ...(next.length > 0 && guessed.length === 0 ? [`next: ${shortened(next)}`] : []),
     ...(offline.length > 0 ? [`once ${namesWithVerb(offline, 'is', 'are')} back:`] : []),
     ...placed.slice(0, maxShown.nodes),
-    ...losses.slice(0, maxShown.nodes).map(loss => `without ${loss.node}: ${lossText(loss, running)}`),
+    ...losses.slice(0, maxShown.nodes).map(loss => `without ${loss.node}: ${lossText(loss, running, guessed)}`),
     ...(nodes.length > maxShown.nodes ? ['for the other nodes see --json'] : []),
     ...(fenceRace ? ['in a partition: each node fences the other; no delay decides the fence race'] : []),
   ]
@@ -103,11 +113,16 @@ function shortened(all: readonly string[]): string {
 }
 
 /** Describes where the resources go when a node is lost. */
-function lossText({ fenced, blocked, resources }: Loss, running: readonly (readonly [string, Where])[]): string {
+function lossText(
+  { fenced, feigned, blocked, quorate, resources }: Loss,
+  running: readonly (readonly [string, Where])[],
+  guessed: readonly string[],
+): string {
   if (blocked) return 'recovery waits for fencing'
   const moves = edgesOf(running.map(([name, before]) => [changeOf(before, resources[name] as Where), name] as const))
   const all = [...moves].flatMap(([what, names]) => (what === undefined ? [] : `${some(names)} ${what}`))
-  return `${fenced.length > 0 ? `${namesWithVerb(fenced, 'is', 'are')} fenced; ` : ''}${shortened(all) || 'nothing moves'}`
+  const condition = guessed.length > 0 ? 'in that case ' : ''
+  return `${quorate ? '' : 'quorum is lost; '}${fenced.length > 0 ? `${namesWithVerb(fenced, 'is', 'are')} ${feigned ? 'only reported as ' : ''}fenced; ` : ''}${condition}${shortened(all) || 'nothing moves'}`
 }
 
 function changeOf(before: Where, now: Where): string | undefined {

@@ -1,6 +1,7 @@
 import { lacksFenceDevice, optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { readBoolean, readMs } from '../../formats/cib/data-types.ts'
 import { devicesOf, isReal } from '../../policy/devices.ts'
+import { knownAgent } from '../../policy/known-agents.ts'
 import {
   type ConfiguredResource,
   isClone,
@@ -10,7 +11,8 @@ import {
   outermost,
   type Setting,
 } from './configured.ts'
-import { type CibFinding, finding, namesWithVerb } from './finding.ts'
+import { type CibFinding, finding, namesWithVerb, some } from './finding.ts'
+import { siteOf } from './search/site.ts'
 import type { Subject } from './subject.ts'
 
 /** Finds missing settings of resources and of the cluster, and temporary ones that were left in place. */
@@ -18,6 +20,7 @@ export function resourceFindings(subject: Subject): readonly CibFinding[] {
   const all = [...subject.resources.values()]
   return [
     ...missingFenceDevice(subject),
+    ...loneGates(subject),
     ...unmanaged(subject, all),
     ...all.flatMap(unpromotable),
     ...missingMonitors(subject, all),
@@ -30,6 +33,33 @@ function missingFenceDevice(subject: Subject): readonly CibFinding[] {
   const meaning = 'Nothing starts or moves: fencing is enabled, and there is no fence device.'
   const remedy = 'configure a fence device and test it; stonith-enabled=false is only for resources that share no data'
   return [finding('error', 'fenced', subject.optionLines('stonith-enabled', 'fencing-enabled'), meaning, remedy)]
+}
+
+/** Finds the nodes for which a gate has no real device beside it. Without a topology, each device is tried alone. */
+function loneGates(subject: Subject): readonly CibFinding[] {
+  const { document, input } = subject
+  const gates = new Set(
+    devicesOf(document.root, input).flatMap(one => (knownAgent(one.type).fencing === 'gate' ? one.name : [])),
+  )
+  if (gates.size === 0 || !optionsOf(input.cib).fencing) return []
+  const { levels } = siteOf(document, input).fencer
+  const lone = subject.clusterNodes.flatMap(host =>
+    (levels.at(host)?.items ?? [])
+      .flatMap(({ items }) => (items.some(one => one.real) ? [] : items))
+      .flatMap(({ name }) => (gates.has(name) ? { name, node: subject.node(host) } : [])),
+  )
+  if (lone.length === 0) return []
+  const [names, nodes] = [lone.map(one => one.name), lone.map(one => one.node)]
+  const meaning = `${some(names)} cannot fence: such a device only gates another of its fencing level, and for ${some(nodes)} there is none. Its success counts as a fencing while the node still runs.`
+  return [
+    finding(
+      'error',
+      'fenced',
+      subject.lines(...names),
+      meaning,
+      'put it before a power or storage fence device in one fencing level',
+    ),
+  ]
 }
 
 /** Warns of missing fencing when the search found no split brain to show it, for example because no resource runs. */
@@ -66,19 +96,13 @@ function unmanaged({ options, defaults }: Subject, all: readonly ConfiguredResou
   )
 }
 
-/** Agents that provide no service until an instance is promoted. */
-const promoting = new Set(['drbd', 'pgsqlms', 'SAPHana', 'SAPHanaController', 'galera', 'redis', 'Stateful'])
-
 function unpromotable(one: ConfiguredResource): readonly CibFinding[] {
   const { type = '', class: standard } = one.element.attributes
   const clone = outermost(one)
-  if (standard !== 'ocf' || !promoting.has(type) || !isClone(clone) || isPromotable(clone)) return []
+  if (standard !== 'ocf' || !knownAgent(type).needsPromotion || !isClone(clone) || isPromotable(clone)) return []
   const meaning = `${clone.id} is not promotable, so no instance of ${one.id} is ever promoted; ${type} needs a promoted instance.`
   return [finding('warning', 'promotable', [clone.element.line], meaning, `set promotable=true for ${clone.id}`)]
 }
-
-/** Agents that need no monitor. A recovery of SAPStartSrv would restart the SAP instance behind it; MailTo only sends mail. */
-const unmonitored = new Set(['SAPStartSrv', 'MailTo'])
 
 function missingMonitors({ document }: Subject, all: readonly ConfiguredResource[]): readonly CibFinding[] {
   const monitors = (one: ConfiguredResource) =>
@@ -110,7 +134,7 @@ function missingMonitors({ document }: Subject, all: readonly ConfiguredResource
   }
   return [
     ...report(
-      primitives.filter(one => monitors(one).length === 0 && !unmonitored.has(one.element.attributes.type ?? '')),
+      primitives.filter(one => monitors(one).length === 0 && !knownAgent(one.element.attributes.type).needsNoMonitor),
       '',
     ),
     ...report(

@@ -39,6 +39,16 @@ export class Subject {
     this.#colocated = undirected(this.colocations.filter(one => one.score > 0).map(one => this.ends(one)))
   }
 
+  /** The indices of the nodes that run corosync. */
+  get clusterNodes(): readonly number[] {
+    return this.input.nodes.flatMap(({ kind }, host) => (kind === 'cluster' ? host : []))
+  }
+
+  /** The entries of the section `nodes`, by name. */
+  get nodeElements(): ReadonlyMap<string | undefined, Element> {
+    return new Map(within(this.document.configuration, 'nodes')?.children.map(one => [one.attributes.uname, one]))
+  }
+
   node(host: number): string {
     return this.input.nodes[host]?.name ?? ''
   }

@@ -2,6 +2,7 @@ import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { isRepair } from '../../../gen/survival/faults.ts'
 import type { Bar, Goal, Lack } from '../../../gen/survival/lacks.ts'
 import type { Violation } from '../../../gen/survival/properties.ts'
+import { knownAgent } from '../../policy/known-agents.ts'
 import { agentManaged, isRecorded } from './agent-managed.ts'
 import { type Change, cleanUp } from './changes.ts'
 import { whyStoppedByDesign } from './designs.ts'
@@ -227,8 +228,9 @@ function split(counterexample: Counterexample, subject: Subject): Omit<Wording, 
   const ignored = policy === 'Ignore'
   const why = ignored ? `${cause}, and no-quorum-policy is ignore` : cause
   const lasting = counterexample.violation.kind === 'SplitBrain'
+  // The containers and addresses of a bundle are not configured resources, and have no roles.
   const roles = (names: readonly string[]) =>
-    some(names.map(name => (subject.isCloned(name) ? `${name} (promoted)` : name)))
+    some(names.map(name => (subject.isCloned(name) && subject.resources.has(name) ? `${name} (promoted)` : name)))
   return {
     property: 'runsOnce',
     severity: lasting ? 'error' : 'warning',
@@ -280,6 +282,13 @@ function unfenceable(
     return worded(
       `${namesWithVerb(own, 'is', 'are')} disabled, or banned from the remaining nodes`,
       'enable the device, and allow it on the other nodes',
+    )
+  const devices = subject.input.resources.flatMap(({ entry }) => (entry.class === 'stonith' ? entry : []))
+  const limited = devices.filter(({ type }) => knownAgent(type).only)
+  if (limited[0] && limited.length === devices.length)
+    return worded(
+      `${limited[0].name} cannot fence alone, since it succeeds only ${knownAgent(limited[0].type).only}`,
+      'add a power or storage fence device, in a fencing level of its own',
     )
   if (levels.length > 0)
     return worded(

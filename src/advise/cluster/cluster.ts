@@ -3,7 +3,8 @@ import { readMs } from '../../formats/cib/data-types.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import type { Given, SbdFile } from '../../formats/sbd.ts'
 import type { Severity } from '../../lang/tree.ts'
-import { devicesOf, isReal } from '../../policy/devices.ts'
+import { devicesOf } from '../../policy/devices.ts'
+import { knownAgent } from '../../policy/known-agents.ts'
 import type { Subject } from '../cib/subject.ts'
 
 /** The files of one cluster. Any of them may be missing. */
@@ -53,8 +54,8 @@ export function mismatch(
 export function fencingOf(cib: ClusterCib): 'device' | 'watchdog' | 'none' {
   const { document, input } = cib.subject
   if (!optionsOf(input.cib).fencing) return 'none'
-  const devices = devicesOf(document.root, input).filter(isReal)
-  if (devices.some(one => !/^fence_(?:watchdog|kdump|unknown)$/.test(one.type))) return 'device'
+  const devices = devicesOf(document.root, input)
+  if (devices.some(one => !knownAgent(one.type).fencing && one.type !== 'fence_unknown')) return 'device'
   return secondsOf(cib, 'watchdog-timeout')?.value ? 'watchdog' : 'none'
 }
 

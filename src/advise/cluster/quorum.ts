@@ -2,8 +2,9 @@ import { isIP } from 'node:net'
 import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { satellitesIn } from '../../policy/satellites.ts'
-import { namesWithVerb } from '../cib/finding.ts'
+import { namesWithVerb, some } from '../cib/finding.ts'
 import { siteOf } from '../cib/search/site.ts'
+import { nodelistEntries } from '../cib/voting.ts'
 import { type ClusterCib, fencingOf, lineIn, type Mismatch, mismatch, propertyOf, secondsOf } from './cluster.ts'
 
 /** Whether the cluster has two nodes that both keep quorum in a split. */
@@ -58,7 +59,7 @@ export function quorumMismatches(conf: CorosyncConf, cib: ClusterCib): readonly 
     return report(
       'error',
       policy,
-      'Two nodes without two_node or a quorum device: the survivor has no quorum, so it neither fences nor takes over, whatever the CIB alone promises.',
+      'Two nodes without two_node or a quorum device: the survivor has no quorum, so it neither fences nor takes over.',
       fencing === 'device' ? 'set two_node: 1, or add a quorum device' : third,
     )
   if (fencing === 'device' && (quorum.twoNode || ignores) && hasFenceRace(cib))
@@ -128,9 +129,8 @@ function nodeMismatches(conf: CorosyncConf, { file, subject }: ClusterCib): read
   const section = subject.document.configuration?.children.find(one => one.name === 'nodes')
   const lineOf = (name: string) => section?.children.find(one => one.attributes.uname === name)?.line ?? 1
   // Without a name in the nodelist a node goes by its host name, which no file shows.
-  const isNamed = conf.nodes.every(
-    one => one.name !== undefined || (isIP(one.address) === 0 && inCib.includes(one.address)),
-  )
+  const areAddressesNames = conf.nodes.some(one => inCib.includes(one.address))
+  const isNamed = conf.nodes.every(one => one.name !== undefined || (isIP(one.address) === 0 && areAddressesNames))
   const ids = new Set(conf.nodes.map(one => String(one.id)))
   const idOf = (name: string) => section?.children.find(one => one.attributes.uname === name)?.attributes.id ?? ''
   // The ids tell which node is left over, if they fit for all the others.
@@ -146,7 +146,13 @@ function nodeMismatches(conf: CorosyncConf, { file, subject }: ClusterCib): read
       ),
     )
   if (!isNamed) {
-    const meaning = `The node lists differ: ${conf.file} has ${inConf.length} nodes, and ${file} has ${inCib.length}.`
+    const entries = nodelistEntries(conf.nodes, subject)
+    const paired = new Set(entries.values())
+    const only = (names: readonly string[], where: string) =>
+      names.length > 0 ? ` Only in ${where}: ${some(names)}.` : ''
+    const ofConf = conf.nodes.filter(one => !paired.has(one)).map(one => `${one.name ?? one.address} (id ${one.id})`)
+    const ofCib = subject.clusterNodes.filter(host => !entries.has(host)).map(host => subject.node(host))
+    const meaning = `The node lists differ: ${conf.file} has ${inConf.length} nodes, and ${file} has ${inCib.length}.${only(ofConf, conf.file)}${only(ofCib, file)}`
     const places = [lineIn(conf, 'nodelist.node.0.ring0_addr'), { file, line: lineOf(inCib[0] ?? '') }]
     return inConf.length === inCib.length
       ? []
@@ -171,8 +177,10 @@ function nodeMismatches(conf: CorosyncConf, { file, subject }: ClusterCib): read
       mismatch(
         'warning',
         'sameCluster',
-        onlyConf.map(name => lineIn(conf, `nodelist.node.${inConf.indexOf(name)}.name`)),
-        `The node lists differ: ${namesWithVerb(onlyConf, 'is', 'are')} in the nodelist of ${conf.file} but not in ${file}. Its vote is expected, and the check of the CIB does not cover it.`,
+        onlyConf.map(name =>
+          lineIn(conf, ...['name', 'ring0_addr'].map(key => `nodelist.node.${inConf.indexOf(name)}.${key}`)),
+        ),
+        `The node lists differ: ${namesWithVerb(onlyConf, 'is', 'are')} in the nodelist of ${conf.file} but not in ${file}. Its vote is expected, and the check of the CIB counts it as absent.`,
         'start the cluster on it, or remove it from the nodelist',
       ),
     )

@@ -47,10 +47,7 @@ const defaultFaults = 2
  * file, or its list of accepted findings, is invalid.
  */
 export async function checkConf(file: string, options: AdviceOptions): Promise<CheckedConf | string> {
-  const loaded = await loadCorosyncConf(file)
-  const { text } = loaded
-  const { conf, diagnostics }: ReturnType<typeof readAnyCorosyncConf> =
-    loaded.conf || text === '' ? loaded : readAnyCorosyncConf(text, file)
+  const { conf, diagnostics, text } = await loadAnyConf(file)
   const missing = conf ? ignoredOptions(conf, 'explored') : []
   const allDiagnostics = [...diagnostics, ...missing]
   if (!conf) return print(allDiagnostics, new Map([[file, text]]))
@@ -77,6 +74,15 @@ export async function checkConf(file: string, options: AdviceOptions): Promise<C
   if (typeof accepted === 'string') return `muster check: ${accepted}\n`
   const check = accepted ? withAccepted(found, accepted) : found
   return { check, conf, text, diagnostics: allDiagnostics, properties }
+}
+
+/** Reads a configuration of corosync 3 or 2. */
+export async function loadAnyConf(
+  file: string,
+): Promise<ReturnType<typeof readAnyCorosyncConf> & { readonly text: string }> {
+  const loaded = await loadCorosyncConf(file)
+  const { text } = loaded
+  return loaded.conf || text === '' ? loaded : { ...readAnyCorosyncConf(text, file), text }
 }
 
 /** The location of a finding: the first option that its text names and the file sets, or else the quorum section or the nodelist. */

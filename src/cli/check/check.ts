@@ -129,20 +129,40 @@ async function check(targets: readonly string[], options: CheckOptions, leader: 
   if (confs.length + sbd.length > 0) {
     if (files.length + names.length > 0) return refuse('configuration files and models must be checked separately')
     leader?.alone('the check of a configuration')
-    if (kinds.every(one => one === 'cib')) return (await import('./cib.ts')).run(confs, options)
-    for (const file of of('booth', 'corosync')) {
-      const kind = notConfiguration(file)
-      if (kind !== undefined) return refuse(`${file} is ${kind}`)
-    }
-    if (!kinds.includes('booth') && (sbd.length > 0 || kinds.includes('cib')))
-      return (await import('./cluster.ts')).run(
-        { cibs: of('cib'), confs: of('corosync'), sbd },
-        { ...options, ...proofOptions(options) },
-      )
-    if (sbd.length > 0) return refuse("a booth.conf and sbd's settings must be checked separately")
-    if (kinds.includes('booth')) return (await import('./booth.ts')).run(confs, options)
-    return (await import('./conf.ts')).run(confs, { ...options, ...proofOptions(options) })
+    return checkConfigurations({ confs, sbd, of }, options)
   }
+  return checkModels({ targets, files, names }, options, leader)
+}
+
+interface Configurations {
+  /** All files but those of sbd, in the given order. */
+  readonly confs: readonly string[]
+  readonly sbd: readonly string[]
+  readonly of: (...kinds: readonly TargetKind[]) => string[]
+}
+
+async function checkConfigurations({ confs, sbd, of }: Configurations, options: CheckOptions): Promise<number> {
+  const hasBooth = of('booth').length > 0
+  if (sbd.length + of('booth', 'corosync').length === 0) return (await import('./cib.ts')).run(confs, options)
+  for (const file of of('booth', 'corosync')) {
+    const kind = notConfiguration(file)
+    if (kind !== undefined) return refuse(`${file} is ${kind}`)
+  }
+  if (!hasBooth && (sbd.length > 0 || of('cib').length > 0))
+    return (await import('./cluster.ts')).run(
+      { cibs: of('cib'), confs: of('corosync'), sbd },
+      { ...options, ...proofOptions(options) },
+    )
+  if (sbd.length > 0) return refuse("a booth.conf and sbd's settings must be checked separately")
+  if (hasBooth) return (await import('./booth.ts')).run(confs, options)
+  return (await import('./conf.ts')).run(confs, { ...options, ...proofOptions(options) })
+}
+
+async function checkModels(
+  { targets, files, names }: Record<'targets' | 'files' | 'names', readonly string[]>,
+  options: CheckOptions,
+  leader: Leader | undefined,
+): Promise<number> {
   let more: Source[]
   try {
     more = files.map(file => ({ module: path.parse(file).name, file, text: readFileSync(file, 'utf8') }))

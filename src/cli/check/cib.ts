@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
+import type { QuorumSources } from '../../advise/cib/assumptions.ts'
 import { type CibCheck, checkCib } from '../../advise/cib/check.ts'
 import type { Overview } from '../../advise/cib/overview.ts'
 import { cibJson, cibText, earlyText } from '../../advise/cib/report.ts'
@@ -99,8 +100,8 @@ export function refusalOf(file: string, error: unknown): string {
 /** Returns the error text if the file is not a CIB. `shared` has the problems that only several files show. */
 export async function checkOpened(
   file: string,
-  { root, diagnostics, findings, text = '' }: Omit<OpenedCib, 'text'> & { readonly text?: string },
-  { faults = 1, exact, maxStates, json, report = [] }: CheckCibOptions,
+  { root, diagnostics, findings, xml, quorum, text = '' }: Omit<OpenedCib, 'text'> & { readonly text?: string },
+  { faults = 1, exact, maxStates, json, report = [], conf }: CheckCibOptions & Pick<QuorumSources, 'conf'>,
   watch: Watch,
   early: (overview: Overview) => void = () => {},
   shared: readonly Trouble[] = [],
@@ -112,6 +113,9 @@ export async function checkOpened(
   if (!json && report.every(one => parseReportRequest(one)?.file !== undefined)) process.stdout.write(statusText(now))
   const check = await checkCib(file, root, diagnostics, {
     faults,
+    xml,
+    quorum,
+    conf,
     now: Math.floor(Date.now() / 1000),
     ...(exact && { reduced: false }),
     ...(accepted && { accepted }),

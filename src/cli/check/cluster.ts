@@ -3,9 +3,10 @@ import { Subject } from '../../advise/cib/subject.ts'
 import { checkCluster, clusterText, withFencing } from '../../advise/cluster/check.ts'
 import type { ClusterCib } from '../../advise/cluster/cluster.ts'
 import { readAccepted } from '../../advise/corosync/accepted.ts'
+import { loadAnyConf } from '../../advise/corosync/check.ts'
 import { confJson, confText } from '../../advise/corosync/report.ts'
 import { textIn } from '../../formats/input/decoded.ts'
-import { headOf } from '../../formats/input/files.ts'
+import { headOf, isPipe } from '../../formats/input/files.ts'
 import { readSbd } from '../../formats/sbd.ts'
 import { documentOf } from '../../policy/document.ts'
 import { clearProgress, ink } from '../../search/explore-models.ts'
@@ -33,7 +34,7 @@ export async function run({ cibs, confs, sbd }: ClusterFiles, options: Options):
     return refuse('--fix and --report take files of one kind; for a whole cluster use --json')
   const watch = watching(options.maxSeconds)
   try {
-    const loaded = cibs[0] === undefined ? undefined : await checkedCib(cibs[0], options, watch)
+    const loaded = cibs[0] === undefined ? undefined : await checkedCib(cibs[0], confs[0], options, watch)
     if (typeof loaded === 'string') return failed(loaded)
     const separate = await checkConfs(confs, { ...options, watch })
     if (typeof separate === 'string') return failed(separate)
@@ -60,9 +61,11 @@ export async function run({ cibs, confs, sbd }: ClusterFiles, options: Options):
 }
 
 /** Returns the error text if the file is not a CIB. A CIB that was not explored is not compared with the other files. */
-async function checkedCib(file: string, options: Options, watch: Watch) {
+async function checkedCib(file: string, confFile: string | undefined, options: Options, watch: Watch) {
   const opened = await openCib(file)
-  const check = await checkOpened(file, opened, options, watch).catch(error => refusalOf(file, error))
+  // A pipe can be read only once, which the check of that file does.
+  const conf = confFile === undefined || isPipe(confFile) ? undefined : (await loadAnyConf(confFile)).conf
+  const check = await checkOpened(file, opened, { ...options, conf }, watch).catch(error => refusalOf(file, error))
   clearProgress()
   if (typeof check === 'string') return check
   if (!opened.root || !check.explored) return { check, cib: undefined }

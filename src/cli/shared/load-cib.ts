@@ -2,10 +2,10 @@ import { isIP } from 'node:net'
 import type { Cluster } from '../../../gen/cluster/messages.ts'
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { CibDiagnostic } from '../../formats/cib/assumption.ts'
-import { readCib } from '../../formats/cib/read-cib.ts'
+import { type ReadCib, readCib } from '../../formats/cib/read-cib.ts'
 import { isXml } from '../../formats/cib/recognise.ts'
 import { masked } from '../../formats/cib/secrets.ts'
-import { type Element, limits, readVerbatim } from '../../formats/cib/xml.ts'
+import { limits, readVerbatim } from '../../formats/cib/xml.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { type Fidelity, xmlTextIn } from '../../formats/input/xml-text.ts'
@@ -22,9 +22,7 @@ interface Loaded {
 }
 
 /** `root` is undefined if the file is not a CIB, and `findings` gives the reason. */
-export interface OpenedCib extends Loaded {
-  readonly root: Element | undefined
-}
+export interface OpenedCib extends Loaded, ReadCib {}
 
 /** `cluster` is undefined if nodes cannot run the CIB, and `findings` gives the reason. */
 interface LoadedCib extends Loaded {

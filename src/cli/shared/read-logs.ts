@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { setFlagsFromString } from 'node:v8'
 import type { NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
-import { keepLatest } from '../../diagnose/facts/store.ts'
+import { type FileFacts, keepLatest } from '../../diagnose/facts/store.ts'
 import { keeper } from '../../diagnose/kept.ts'
 import type { LogText } from '../../diagnose/lines.ts'
 import { sieved } from '../../diagnose/sieve.ts'
@@ -28,7 +28,7 @@ export function logFileOf(argument: string): LogFile {
 
 /**
  * Groups logs by the node that wrote them, or returns an error message. `unread` receives notes about skipped input. If their node ids
- * are inconsistent, the logs are refused or, for a diagnosis, taken separately.
+ * are inconsistent, the logs are refused or, for a diagnosis, taken separately. `idle` receives the logs without any event.
  */
 export async function readLogSources(
   files: readonly LogFile[],
@@ -36,6 +36,7 @@ export async function readLogSources(
   nameOf: (file: string) => string,
   unread: string[] = [],
   ifInconsistent: 'refuse' | 'separately' = 'refuse',
+  idle: FileFacts[] = [],
 ): Promise<readonly Teller[] | string> {
   const given: GivenLog[] = []
   // By default V8 lets the heap grow to four times what is in use.
@@ -49,10 +50,14 @@ export async function readLogSources(
       file: name,
       pieces: archiveMembers.has(file) ? () => piecesOf(file) : keep(() => sieved(piecesOf(file))),
     }
-    const logs = await survey(text, note => {
-      unread.push(note)
-      process.stderr.write(`muster: ${note}\n`)
-    })
+    const logs = await survey(
+      text,
+      note => {
+        unread.push(note)
+        process.stderr.write(`muster: ${note}\n`)
+      },
+      idle,
+    )
     if (node !== undefined && logs.length > 1)
       return `${name} has lines from ${logs.map(({ host }) => host ?? 'an unnamed host').join(', ')}: omit =${node}`
     given.push(...logs.map(log => ({ log, told: node })))

@@ -121,6 +121,8 @@ const clauses: Readonly<Record<FactKind, (e: Fact) => string>> = {
       : `the scheduler ignored a failure${optional(' of ', e.resource)} (on-fail=ignore)`,
   'unfence-failed': e => `unfencing of ${e.node} failed with "${e.reason}"`,
   'card-up': e => `the network interface${optional(' ', e.name)} of ${e.node} came up`,
+  booted: e => `${e.node} had booted`,
+  outlived: e => `${e.node} was still logging`,
   'last-line': e => `${e.program} on ${e.host} wrote a line`,
   gap: () => 'lines are missing',
   dropped: e => `older facts of the kind ${e.name} were dropped`,

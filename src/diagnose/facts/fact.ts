@@ -78,8 +78,11 @@ type HostKind =
   | ('boot' | 'host-shutdown' | 'zeros' | 'clock-behind' | 'clock-stepped' | 'storage-restored' | 'administered')
   | 'backup'
 
-/** These describe the input rather than the cluster, and are in no timeline. `dropped` stands for older facts of the kind `name`. */
-const markers = ['node-id', 'agent-type', 'exit-status', 'last-line', 'gap', 'dropped'] as const
+/**
+ * These describe the input rather than the cluster, and are in no timeline. `dropped` stands for older facts of the kind `name`.
+ * `booted` is a line from some time after a boot, and `outlived` one that follows the report of its host's fencing in the same file.
+ */
+const markers = ['node-id', 'agent-type', 'exit-status', 'last-line', 'gap', 'dropped', 'booted', 'outlived'] as const
 type Marker = (typeof markers)[number]
 
 /** What one line states, or the lines about one ring. */

@@ -6,6 +6,7 @@ import type { LoggedLine } from '../lines.ts'
 import { complaint, factIn } from './match.ts'
 
 const mostPieces = 12
+const mostRecent = 16
 /** Mail programs break lines at 70 to 80 columns, and only where the next word does not fit. */
 const column = { least: 66, most: 82 }
 const quotation = /^[>\s]*/
@@ -26,16 +27,20 @@ export function wholeMessages(hear: (line: LoggedLine) => void): {
   let held: LoggedLine[] = []
   /** The last line that was continued. A terminal breaks different lines at one width, also within words. */
   let broken = ''
+  /** The latest messages, which may have a name whole that a line break has cut. */
+  const recent: string[] = []
 
   function end(): void {
     const [first] = held
     if (!first) return
-    const pieces = held.map(one => one.text)
-    const width = first.text.length
-    const isCut =
-      held.length > 1 && width > column.most && width === broken.length && !broken.endsWith(first.text.slice(-4))
-    if (held.length > 1) broken = first.text
-    const [text, used] = isCut ? uncut(pieces, width) : held.length > 1 ? joined(pieces) : [first.text, 1]
+    // Markdown ends each line with two blanks.
+    const pieces = held.map(({ text }) => (text.endsWith('  ') ? text.slice(0, -2) : text))
+    const [head = ''] = pieces
+    const width = head.length
+    const isCut = held.length > 1 && width > column.most && width === broken.length && !broken.endsWith(head.slice(-4))
+    if (held.length > 1) broken = head
+    const [text, used] = isCut ? uncut(pieces, width) : held.length > 1 ? joined(pieces, recent) : [first.text, 1]
+    if (recent.push(text) > mostRecent) recent.shift()
     const parts = text.length > 120 ? text.split(flowed) : [text]
     for (const part of parts) hear(part === first.text ? first : { ...first, text: part, found: logLine(part) })
     held = held.slice(used)
@@ -59,11 +64,11 @@ function mayContinue(before: LoggedLine | undefined, line: LoggedLine): boolean 
 }
 
 /** Returns the message that begins with the first piece, and the number of pieces that belong to it. */
-function joined(pieces: readonly string[]): [text: string, used: number] {
+function joined(pieces: readonly string[], recent: readonly string[]): [text: string, used: number] {
   const [first = '', ...rest] = pieces
   let [text, used] = [first.trimEnd(), 1]
   for (const piece of rest) {
-    const glue = glueOf(text, pieces[used - 1] ?? '', piece)
+    const glue = cutsWord(text, unquoted(piece), recent) ? '' : glueOf(text, pieces[used - 1] ?? '', piece)
     if (glue === undefined) break
     text += glue + unquoted(piece)
     used++
@@ -76,6 +81,23 @@ function joined(pieces: readonly string[]): [text: string, used: number] {
       if (isKnown(whole)) return [whole, count]
     }
   return [text, used]
+}
+
+/** Whether a break lies within a word: its parts form one that occurs nearby, or only they complete the wording of the message. */
+function cutsWord(message: string, next: string, recent: readonly string[]): boolean {
+  const [start, rest] = [/[\w.-]+$/.exec(message.slice(-80))?.[0], /^[\w.-]*\w/.exec(next.slice(0, 80))?.[0]]
+  if (!start || !rest || message.length < column.least) return false
+  const word = start + rest
+  if ([message, next, ...recent].some(one => one.includes(word) && one.split(/[^\w.-]+/).includes(word))) return true
+  const details = detailsIn(message + next)
+  return details > 0 && details > Math.max(detailsIn(message), detailsIn(`${message} ${next}`))
+}
+
+/** Counts the details that a wording finds in a line. */
+function detailsIn(text: string): number {
+  const line = programLine(text)
+  const { kind = 'error', tail, explanation, ...details } = (line && factIn(line)) ?? {}
+  return /^(?:error|warning|remark)$/.test(kind) ? 0 : Object.keys(details).length
 }
 
 function uncut(pieces: readonly string[], width: number): [text: string, used: number] {

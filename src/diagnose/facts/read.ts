@@ -1,9 +1,11 @@
 import type { LogLine } from '../../formats/corosync-log.ts'
 import { messageOf } from '../../formats/corosync-messages.ts'
 import { millisecondsOf, timeIn } from '../../formats/log-times.ts'
-import { programLine } from '../../formats/program-line.ts'
+import { type ProgramLine, programLine } from '../../formats/program-line.ts'
 import type { LoggedLine } from '../lines.ts'
-import { type Fact, type Stated, unnamedHost, unnamedProgram } from './fact.ts'
+import { commandIn } from '../status/transcript.ts'
+import { type Fact, minute, type Stated, unnamedHost, unnamedProgram } from './fact.ts'
+import { attributed } from './foreground.ts'
 import { kernelHosts } from './kernel-hosts.ts'
 import { corosyncFactIn, factIn, utf8 } from './match.ts'
 import { wholeMessages } from './messages.ts'
@@ -23,6 +25,8 @@ const bootMark = /^-- (?:Reboot|Boot \w+) --/
 const mostHosts = 1_000
 /** After a reset this many further lines are noted, since they show whether the host kept running. */
 export const linesAfterReset = 20
+/** In a log of several hosts, a fenced one is looked for in this many further lines. */
+export const linesAfterFencing = 5_000
 
 /** Syslog has whole seconds. Muster's own timestamp in the message puts the lines of several hosts in order within one. */
 function withOwnFraction(at: number, text: string): number {
@@ -41,6 +45,16 @@ export function factReader(file: string): { readonly hear: (line: LoggedLine) =>
   let last: Origin | undefined
   /** A boot mark that no line has followed yet. */
   let mark: Fact | undefined
+  /** The time of each host's latest boot, and whether the kernel has logged its version in it. */
+  const boots = new Map<string, { readonly at: number; hasVersion: boolean }>()
+  /** The last line of each host that has closely followed the report of its fencing. */
+  const outliving = new Map<string, Origin>()
+  /** The first line of each host. */
+  const firsts = new Map<string, Origin>()
+  /** The last command behind a shell's prompt. */
+  let command = ''
+  /** The line at which each node was last reported as fenced. */
+  const fenced = new Map<string, number>()
   let watched = 0
   let markedAt = Number.NEGATIVE_INFINITY
 
@@ -53,37 +67,79 @@ export function factReader(file: string): { readonly hear: (line: LoggedLine) =>
     return { node: host, ...stated, program, host, told, at: exact ?? Number.NaN, order: 0 }
   }
 
-  function hear({ text, number, found, gap }: LoggedLine): void {
-    const line = found || text === '' ? undefined : (programLine(text) ?? unnamedLine(text))
+  function hear(logged: LoggedLine): void {
+    const { text, number, found } = logged
+    const parsed = found || text === '' ? undefined : (programLine(text) ?? unnamedLine(text))
+    const line = parsed && attributed(parsed, command)
+    if (!found && !line) {
+      hearOther(logged)
+      return
+    }
     const before = last
-    if (!found && !line) dmesg.other(text)
-    if (found || line) {
-      const host = (found ?? line)?.host ?? (line?.program === 'kernel' ? dmesg.hostOf(text, number) : unnamedHost)
-      last = { text, line: number, host, program: line?.program ?? 'corosync' }
-      if (mark) Object.assign(mark, { span: `${Math.max(0, placed({ kind: 'boot' }, last).at - mark.at) || 0}ms` })
-      mark = undefined
-      if (found) addToRing(found, last)
-      if (line?.id && !identified.has(host) && identified.add(host).size < mostHosts)
-        store.add(placed({ kind: 'node-id', value: line.id }, last))
-      const [, name, resource] = (line?.program.endsWith(')') && /^([\w-]+)\(([^:)]+)/.exec(line.program)) || []
-      if (name && resource && !identified.has(last.program) && identified.add(last.program).size < mostHosts)
-        store.add(placed({ kind: 'agent-type', name, resource }, last))
-      const stated = found ? corosyncFactIn(found, text) : line && factIn(line)
-      // The kernel's first line is no reboot at the start of a file, nor after the journal's mark of the same boot.
-      if (stated?.kind === 'boot' && (!before || number - markedAt < 50)) return
-      // An agent cannot run before the cluster starts, so its line is the last of the previous run.
-      const endsRun = stated?.kind === 'boot' || (stated?.kind === 'started' && found && before?.program.endsWith(')'))
-      if (endsRun && before) store.add(placed({ kind: 'last-line' }, before))
-      if (stated ?? watched-- > 0) store.add(placed(stated ?? { kind: 'last-line' }, last))
-      if (stated?.kind === 'self-reset' || stated?.kind === 'watchdog-expired') watched = linesAfterReset
-      // A line that was cut off within its prefix does not say which host a later boot mark is of.
-      if (line?.program === unnamedProgram && before && before.host !== host) last = before
-    } else if (before && (bootMark.test(text) || text.startsWith('\0'))) {
+    const host = (found ?? line)?.host ?? (line?.program === 'kernel' ? dmesg.hostOf(text, number) : unnamedHost)
+    last = { text, line: number, host, program: line?.program ?? 'corosync' }
+    if (!firsts.has(host) && firsts.size < mostHosts) firsts.set(host, last)
+    if (number <= (fenced.get(host) ?? -Infinity) + linesAfterFencing) outliving.set(host, last)
+    if (mark) Object.assign(mark, { span: `${Math.max(0, placed({ kind: 'boot' }, last).at - mark.at) || 0}ms` })
+    mark = undefined
+    if (found) addToRing(found, last)
+    if (line) identify(line, last)
+    add(found ? corosyncFactIn(found, text) : line && factIn(line), last, before)
+    // A line that was cut off within its prefix does not say which host a later boot mark is of.
+    if (line?.program === unnamedProgram && before && before.host !== host) last = before
+  }
+
+  /** Takes a line that is not of a log. */
+  function hearOther({ text, number, gap }: LoggedLine): void {
+    dmesg.other(text)
+    command = commandIn(text)?.command ?? command
+    if (!last) return
+    const origin = { ...last, line: number, program: 'journal' }
+    if (bootMark.test(text) || text.startsWith('\0')) {
       markedAt = number
-      store.add(placed({ kind: 'last-line' }, before))
-      const kind = text.startsWith('\0') ? 'zeros' : 'boot'
-      mark = store.add(placed({ kind }, { ...before, line: number, program: 'journal' }))
-    } else if (before && gap) store.add(placed({ kind: 'gap' }, { ...before, line: number, program: 'journal' }))
+      addLastLine(last)
+      mark = store.add(placed({ kind: text.startsWith('\0') ? 'zeros' : 'boot' }, origin))
+    } else if (gap) store.add(placed({ kind: 'gap' }, origin))
+  }
+
+  function identify({ id, program }: ProgramLine, origin: Origin): void {
+    const isNew = (key: string) => !identified.has(key) && identified.add(key).size < mostHosts
+    if (id && isNew(origin.host)) store.add(placed({ kind: 'node-id', value: id }, origin))
+    const [, name, resource] = (program.endsWith(')') && /^([\w-]+)\(([^:)]+)/.exec(program)) || []
+    if (name && resource && isNew(program)) store.add(placed({ kind: 'agent-type', name, resource }, origin))
+  }
+
+  function add(stated: Stated | undefined, origin: Origin, before: Origin | undefined): void {
+    const kind = stated?.kind
+    // The kernel's first line is no reboot at the start of a file, nor after the journal's mark of the same boot.
+    if (stated && kind === 'boot' && (!beginsBoot(placed(stated, origin)) || !before || origin.line - markedAt < 50))
+      return
+    // An agent cannot run before the cluster starts, so its line is the last of the previous run.
+    const endsRun =
+      kind === 'boot' || (kind === 'started' && origin.program === 'corosync' && before?.program.endsWith(')'))
+    if (endsRun && before) addLastLine(before)
+    if (stated ?? watched-- > 0)
+      store.add(placed(kind === 'boot' ? { kind } : (stated ?? { kind: 'last-line' }), origin))
+    if (kind === 'fenced' && stated?.node && fenced.size < mostHosts) fenced.set(stated.node, origin.line)
+    if (kind === 'self-reset' || kind === 'watchdog-expired') watched = linesAfterReset
+  }
+
+  /** The kernel logs several signs of one boot, and its version only once. */
+  function beginsBoot({ host, at, name }: Fact): boolean {
+    const [known, hasVersion] = [boots.get(host), name === 'version']
+    if (known && !(Math.abs(at - known.at) > minute) && !(hasVersion && known.hasVersion)) {
+      known.hasVersion ||= hasVersion
+      return false
+    }
+    if (known || boots.size < mostHosts) boots.set(host, { at, hasVersion })
+    return true
+  }
+
+  /** The span of the fact is the time since the first line of its host. */
+  function addLastLine(origin: Origin): void {
+    const fact = placed({ kind: 'last-line' }, origin)
+    const since = placed({ kind: 'last-line' }, firsts.get(origin.host) ?? origin).at
+    store.add({ ...fact, span: `${fact.at - since || 0}ms` })
   }
 
   function addToRing(line: LogLine, origin: Origin): void {
@@ -104,7 +160,8 @@ export function factReader(file: string): { readonly hear: (line: LoggedLine) =>
     hear: whole.hear,
     all: () => {
       whole.end()
-      if (last) store.add(placed({ kind: 'last-line' }, last))
+      for (const own of outliving.values()) store.add(placed({ kind: 'outlived' }, own))
+      if (last) addLastLine(last)
       return store.all()
     },
   }

@@ -31,7 +31,7 @@ export function factStore(): { readonly add: (fact: Fact) => Fact; readonly all:
   function add(fact: Fact): Fact {
     if (Number.isNaN(fact.at)) fact.at = previous?.at ?? Number.NaN
     if (previous?.host === fact.host && fact.at > previous.at) rises++
-    if (previous?.host === fact.host && fact.at < previous.at) falls++
+    if (previous?.host === fact.host && fact.at < previous.at && fact.kind !== 'outlived') falls++
     previous = fact
     fact.order = count++
     if (recurring.test(fact.kind) && isCounted(fact)) return fact

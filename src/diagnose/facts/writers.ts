@@ -2,7 +2,7 @@ import type { NodeId } from '../../core/machine.ts'
 import { commonFolder } from '../../report/lanes.ts'
 import { groupedBy } from '../grouped.ts'
 import { describe } from './describe.ts'
-import { type Fact, isMarker, second, unnamedHost, unnamedProgram } from './fact.ts'
+import { type Fact, isMarker, minute, second, unnamedHost, unnamedProgram, upAgain } from './fact.ts'
 
 /** What the survey has found out about the node whose corosync wrote lines of one file under one host name. */
 export interface Writer {
@@ -64,7 +64,41 @@ const mostCompared = 64
 export function withoutNamesakes(facts: readonly Fact[]): readonly Fact[] {
   const isLocal = ({ host }: Fact) => /^localhost(?:\.|$)/.test(host)
   const isOfDmesg = ({ host, program }: Fact) => host === unnamedHost && program === 'kernel'
-  return namedAfterFiles(namedAfterFiles(facts, isLocal), isOfDmesg)
+  return namedAfterFiles(namedAfterFiles(namedAfterLostNodes(facts, isLocal), isLocal), isOfDmesg)
+}
+
+/** Gives an anonymous log to the lost node that its path names, or that was fenced just before its boot. */
+function namedAfterLostNodes(facts: readonly Fact[], isAnonymous: (fact: Fact) => boolean): readonly Fact[] {
+  const losses = groupedBy(
+    facts.filter(({ kind }) => /^(?:node-lost|fence-wanted|fenced)$/.test(kind)),
+    ({ node }) => node,
+  )
+  const files = groupedBy(facts.filter(isAnonymous), ({ told }) => told.file)
+  const common = commonFolder([...new Set(facts.map(({ told }) => told.file))])
+  const delimited = (text: string) => `/${text.replace(/[._-]/g, '/')}/`
+  const hosts = new Map<string, string>()
+  const logged = new Set(facts.map(({ host }) => host))
+  for (const [file, own] of [...files].slice(0, mostCompared)) {
+    const others = [...losses].filter(([, reports]) => reports.every(({ told }) => told.file !== file))
+    const pauses = pausesIn(own)
+    const isDownFor = ({ kind, at }: Fact) =>
+      kind === 'fenced' && pauses.some(([from, until]) => from <= at && at < until && until < at + longestBoot)
+    const byPath = others.filter(([node]) => delimited(file.slice(common.length)).includes(delimited(node)))
+    const [named, another] =
+      byPath.length > 0 ? byPath : others.filter(([node, reports]) => !logged.has(node) && reports.some(isDownFor))
+    if (named && !another) hosts.set(file, named[0])
+  }
+  return facts.map(one => {
+    const host = isAnonymous(one) && hosts.get(one.told.file)
+    return host ? { ...one, host, node: one.node === one.host ? host : one.node } : one
+  })
+}
+
+const longestBoot = 15 * minute
+
+/** The times between each boot in a log and the line before it. */
+function pausesIn(facts: readonly Fact[]): (readonly [from: number, until: number])[] {
+  return facts.flatMap((one, i) => (one.kind === 'boot' ? [[facts[i - 1]?.at ?? one.at, upAgain(one)] as const] : []))
 }
 
 function namedAfterFiles(facts: readonly Fact[], isAnonymous: (fact: Fact) => boolean): readonly Fact[] {

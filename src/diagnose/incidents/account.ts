@@ -32,6 +32,8 @@ export interface Account<Sentences = readonly Claim[]> {
   readonly end: Fact | undefined
   /** The incident may have been over before `end`, in a log that is missing. */
   readonly isEndLate?: boolean
+  /** The node kept logging after it was reported as reset, so the cluster may rely on a fencing that did not happen. */
+  readonly hasSurvived?: true
   readonly outcome: Sentences
   readonly advice: Sentences
   /** Further periods that are part of this incident. */

@@ -73,7 +73,11 @@ export function textOf(statements: readonly { readonly text: string }[]): string
 function adviceOf({ path, severity }: Incident, ofMessage: Claim | undefined): Claim[] {
   const { aspect, end } = path[0].period
   const advisers =
-    severity !== 'fault' ? [path[0]] : /^(?:fencing|overlap)$/.test(aspect) && !end ? path : path.toReversed()
+    severity !== 'fault' || path[0].hasSurvived
+      ? [path[0]]
+      : /^(?:fencing|overlap)$/.test(aspect) && !end
+        ? path
+        : path.toReversed()
   const addsToMessage = ({ period, event: { from } }: Account) =>
     from[0] !== ofMessage?.from[0] || period.aspect === 'operation' || from[0]?.explanation?.general
   const all = [ofMessage ? [ofMessage] : [], ...advisers.filter(addsToMessage).map(one => one.advice)]

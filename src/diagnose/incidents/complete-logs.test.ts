@@ -253,7 +253,7 @@ test('a host that logs on within a minute of its reset is doubted, even if lines
   const log = time => `00:00 sbd warning: inquisitor_child: /dev/sdb requested a reset
 ...
 ${time} lrmd warning: db_monitor_60000:44 - timed out after 60000ms`
-  expect(await report(log('00:55'))).toMatch(/unless it booted in the omitted lines, the reset did not take effect/)
+  expect(await report(log('00:55'))).toMatch(/Unless it booted in the omitted lines, the reset did not take effect/)
   expect(await report(log('01:50'))).not.toMatch(/did not take effect/)
 })
 

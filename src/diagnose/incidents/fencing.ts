@@ -10,7 +10,7 @@ import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { commandsFor, isOfProxmox, testDevice } from './commands.ts'
 import { maintenanceDuring, recoveryOf, resumptionAfter } from './recovery.ts'
-import { missedReset } from './resets.ts'
+import { missedFencing, missedReset } from './resets.ts'
 import { claim, namesIn, open, say, sentence, timed, unended, unless } from './sentences.ts'
 
 const findRequester = 'Find out who or what made the request: see the shell history or the audit log of each node.'
@@ -100,8 +100,8 @@ function delayByMaintenance({ node, first }: Period, state: State): Claim | unde
 function afterSuccess(period: Period, done: Fact, plans: readonly Fact[], state: State): Draft {
   const { node, facts } = period
   const received = factOf(period, 'fence-received')
-  const missed = received && missedReset(received, state)
-  if (missed) return { event: say`${received}`, ...missed }
+  const missed = (received && missedReset(received, state)) ?? missedFencing(period, done, state)
+  if (missed) return missed
   const sbd = received ?? factOf(period, 'fence-written')
   const text = done.kind === 'fenced' ? describe(done) : `${node} was fenced by ${done.by}`
   const event = claim(sbd ? `${text} through sbd` : text, done, sbd)

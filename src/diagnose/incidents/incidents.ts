@@ -7,6 +7,7 @@ import { type Account, type Severity, severities } from './account.ts'
 import { followShutdown } from './catalogue.ts'
 import { accountOf } from './general.ts'
 import { narrators } from './narrators.ts'
+import { untilRestored } from './restoration.ts'
 
 /** A change for the worse, with all that belongs to it. */
 export interface Incident {
@@ -33,7 +34,7 @@ export function incidentsIn(
 ): { readonly incidents: Incident[]; readonly unexplained: number } {
   const accounts = new Map<Period, Account>()
   function explain(period: Period): Account {
-    const account = accounts.get(period) ?? accountOf(period, state, narrators[period.aspect])
+    const account = accounts.get(period) ?? untilRestored(accountOf(period, state, narrators[period.aspect]), state)
     accounts.set(period, account)
     return account
   }
@@ -52,7 +53,8 @@ export function incidentsIn(
       period.aspect !== 'fencing' ||
       period.node === head.period.node ||
       causes.includes(head)
-    const owner = shared.flatMap(({ period }) => owners.get(period) ?? []).find(mayOwn) ?? accompanied(head, incidents)
+    const found = shared.flatMap(({ period }) => owners.get(period) ?? []).find(mayOwn) ?? accompanied(head, incidents)
+    const owner = head.hasSurvived && !found?.path[0].hasSurvived ? undefined : found
     if (!owner) incidents.push(candidate)
     else if (!owner.path.includes(head)) owner.parts.push(head)
     for (const period of candidate.path.flatMap(one => [one.period, ...one.covers]))
@@ -60,9 +62,14 @@ export function incidentsIn(
         owners.set(period, owner ?? candidate)
   }
   return {
-    incidents: outageFirst(presentFirst(incidents, state), outages, state),
+    incidents: outageFirst(presentFirst(incidents, state), outages, state).sort((a, b) => survivals(b) - survivals(a)),
     unexplained: state.periods(ranking).length - candidates.length,
   }
+}
+
+/** A reset that did not take effect comes before all else, since every recovery has relied on it. */
+function survivals({ path: [head] }: Incident): number {
+  return Number(head.hasSurvived === true)
 }
 
 /** A daemon that has started again without a stop may have crashed, which matters more than a change that was requested. */

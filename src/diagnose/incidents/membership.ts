@@ -8,7 +8,7 @@ import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
 import { mayBeFenced, orderIn, reasonIn } from './fencing.ts'
 import { recoveryOf } from './recovery.ts'
-import { claim, timed, unless } from './sentences.ts'
+import { claim, open, timed, unless } from './sentences.ts'
 import { linkEvidence, type Symptoms, symptomsOf } from './symptoms.ts'
 
 /** What the logs of a lost node, or the events before its loss, show. Losses with an equal `fate` are reported together. */
@@ -164,10 +164,33 @@ function fromSymptoms(loss: Fact, lost: string[], symptoms: Symptoms, state: Sta
     cause: card ?? (packets?.main.kind === 'receive-failed' ? packets : undefined),
     reasons: [packets?.main.kind === 'receive-failed' ? [] : linkEvidence(loss, lost, symptoms, state)],
     advice: [
-      !card && [unread, `Check the network and the load of ${who} then.`],
+      !card && [
+        supports(state, unread) && uselessLog(loss, first, state),
+        unread,
+        `Check the network and the load of ${who} then.`,
+      ],
       names.size === 1 && claim(addLink, links[0]),
     ],
   }
+}
+
+/** Says why a log that was given does not show what happened to a lost node. */
+function uselessLog({ node, host, at }: Fact, onset: Fact, state: State): Claim {
+  const own = state.all('any', { host: node })
+  const nearest = own.find(one => one.at > at) ?? own.at(-1)
+  const when = timed('around', onset) || ' of that time'
+  if (nearest)
+    return open(
+      `The log of ${node} was given, but has no recognised line${when}: check its clock, and add its whole journal for that time.`,
+      nearest,
+    )
+  const nameless = state
+    .all('last-line')
+    .find(one => one.host !== host && /^(?:localhost\b|the node of )/.test(one.host))
+  return open(
+    `${nameless?.told.file} does not name its host. If it is the log of ${node}, put that name into the file's name.`,
+    nameless,
+  )
 }
 
 /** Pacemaker calls every node that leaves "lost". Only corosync's ring, or a fencing, tells how it left. */

@@ -1,8 +1,8 @@
 import { duration } from '../duration.ts'
-import { nodeList } from '../facts/describe.ts'
+import { describe, nodeList } from '../facts/describe.ts'
 import { type Fact, minute, second, upAgain } from '../facts/fact.ts'
 import type { Aspect } from '../state/aspects.ts'
-import { type Claim, supports } from '../state/claims.ts'
+import type { Claim } from '../state/claims.ts'
 import { longest, type Period } from '../state/periods.ts'
 import type { State } from '../state/state.ts'
 import type { Draft, Narrator } from './account.ts'
@@ -12,21 +12,71 @@ import { claim, guessed, lasting, open, say, timed, unless } from './sentences.t
 
 /** A watchdog resets its node well within this many milliseconds after it has expired. */
 const longestReset = 45 * second
+/** A node may log for this long after the report of its fencing, because clocks differ and a switch takes a moment. */
+const longestReport = 5 * second
 const lockChanges = ['watchdog-armed', 'lock-lost'] as const
-const signsOfBoot = ['boot', 'zeros', 'started', 'daemon-started', 'corosync-absent'] as const
+const signsOfBoot = ['boot', 'booted', 'zeros', 'started', 'daemon-started', 'corosync-absent'] as const
 
 /** Explains a reset after which the host continued to log, without a sign of a boot. */
-export function missedReset({ host, at, told }: Fact, state: State): Draft | undefined {
+export function missedReset(reset: Fact, state: State): Draft | undefined {
+  const { host, at, told } = reset
   const later = state.all('any', { host }, at + longestReset, at + 10 * minute)
   const last = later.findLast(one => one.told.file === told.file)
   // A boot takes minutes, during which nothing is logged. Omitted lines may have one, but hardly within a minute.
   const hasGap = last && state.first('gap', { host }, at, last.at)
   if (!last || later.every(one => one.at > at + (hasGap ? 1 : 2) * minute)) return undefined
-  const text = `But ${host} was still logging ${duration(last.at - at)} later${hasGap ? ': unless it booted in the omitted lines' : ', with no boot in between: unless lines are missing'}, the reset did not take effect.`
-  const alive = unless([signsOfBoot, { host }, at, last.at], text, last)
-  const outcome = [claim(`The other nodes may take ${host} for fenced, and start its resources a second time.`, last)]
-  const advice = [claim(`Make sure that ${host} is off, and then test its watchdog device.`, last)]
-  return supports(state, alive) ? { meaning: [alive], end: undefined, outcome, advice } : undefined
+  return survival(reset, host, last, at, state)
+}
+
+/** Explains a reported fencing through which the log of its target continues, without a sign of a boot. */
+export function missedFencing({ node: host, first }: Period, done: Fact, state: State): Draft | undefined {
+  if (done.kind !== 'fenced' || done.by === 'a human' || done.told.at === undefined) return undefined
+  const from = first.at - 2 * minute
+  const boot = state
+    .all(signsOfBoot, { host })
+    .find(one => (one.program === 'journal' ? upAgain(one) : one.at) >= first.at - second)
+  const until = boot ? upAgain(boot) - (boot.kind === 'boot' ? 20 * second : 2 * minute) : Infinity
+  const earlier = new Set(state.all('any', { host }, from, done.at).map(({ told }) => told.file))
+  const spans = ({ kind, span = '', at, told }: Fact) =>
+    earlier.has(told.file) || kind === 'outlived' || (kind === 'last-line' && at - Number.parseInt(span, 10) <= done.at)
+  // After a longer pause only the system's own log is sure to show a boot.
+  const isProof = (one: Fact) => one.at <= done.at + 2 * minute || /^(?:systemd|kernel|cron|sshd)/i.test(one.program)
+  const later = (['outlived', 'any'] as const).flatMap(kind =>
+    state.all(kind, { host }, done.at + longestReport, Math.min(until, done.at + 60 * minute)),
+  )
+  const last = later.findLast(
+    one => one.program !== 'journal' && one.order < (boot?.order ?? Infinity) && spans(one) && isProof(one),
+  )
+  if (!last || state.first('gap', { host }, first.at - 60 * minute, last.at)) return undefined
+  const found = survival(done, host, last, first.at, state)
+  const advice = `Make sure that ${host} is off, and check any shared data for damage. Unless its fence device only cuts off storage, see which machine that really switches.`
+  return found && { ...found, advice: [claim(advice, last)] }
+}
+
+/** `last` is a line of the host after `report`. Returns nothing if the host has booted between the time `since` and that line. */
+function survival(report: Fact, host: string, last: Fact, since: number, state: State): Draft | undefined {
+  if (
+    state.all(signsOfBoot, { host }, since, last.at).some(one => one.order <= last.order || one.program !== 'journal')
+  )
+    return undefined
+  if (state.all('dropped', {}, since).some(({ name }) => signsOfBoot.some(kind => kind === name))) return undefined
+  const hasGap = state.first('gap', { host }, report.at, last.at)
+  const proviso = hasGap
+    ? 'Unless it booted in the omitted lines'
+    : `No boot lies in between: unless lines are missing${report.host === host ? '' : ' or its clock differs'}`
+  const reported = report.kind === 'fenced' ? 'the report that ' : ''
+  return {
+    event: claim(
+      `${host} was still logging ${duration(last.at - report.at)} after ${reported}${describe(report)}`,
+      report,
+      last,
+    ),
+    hasSurvived: true,
+    meaning: [claim(`${proviso}, the reset did not take effect.`, last)],
+    end: undefined,
+    outcome: [claim(`The other nodes may take ${host} for fenced, and start its resources a second time.`, last)],
+    advice: [claim(`Make sure that ${host} is off, and then test its watchdog device.`, last)],
+  }
 }
 
 /** Explains a reset by a watchdog, by sbd or by a panic. */

@@ -33,7 +33,11 @@ export class State {
       facts.flatMap(one => (one.instance || /^(?:pro|de)mote$/i.test(one.action ?? '') ? one.resource : [])),
     )
     this.#byKind = groupedBy(facts, ({ kind }) => kind)
-    this.#byHost = groupedBy(facts, ({ host }) => host)
+    // These two only tell whether a reset took effect, and do not mark where a log ends.
+    this.#byHost = groupedBy(
+      facts.filter(({ kind }) => kind !== 'booted' && kind !== 'outlived'),
+      ({ host }) => host,
+    )
     this.#byResource = groupedBy(facts, ({ kind, resource }) => `${kind} ${resource}`)
     this.#periods = groupedBy(periodsIn(facts), ({ aspect }) => aspect)
   }

@@ -15,6 +15,7 @@ import { musterTroubles, withMusterCommands } from './muster.ts'
 import { pacemakerTroubles } from './pacemaker.ts'
 import { hasAllVotes, quorumTroubles } from './quorum.ts'
 import { sbdTroubles } from './sbd.ts'
+import { withServiceErrors } from './service-errors.ts'
 import { planTroubles, withoutSimulated } from './simulation.ts'
 import { splitIn } from './split.ts'
 import { presentViews } from './succession.ts'
@@ -54,7 +55,7 @@ function shownIn(texts: readonly StatusText[]): readonly Trouble[] {
   const all = [
     ...manualRunTroubles(lines),
     ...loopbackTroubles(lines),
-    ...pacemakerTroubles(views, isComplete).map(ofMonitor),
+    ...withServiceErrors(pacemakerTroubles(views, isComplete), views, texts).map(ofMonitor),
     ...planTroubles(presentViews(views).flatMap(view => view.lines)),
     ...ticketTroubles(lines, views),
     ...quorumTroubles(lines).map(ofVotes),

@@ -174,6 +174,12 @@ const rows: readonly Row[] = [
     'A resync of DRBD runs at only $2 KiB/s, and needs more than $1 hours. Usually its rate is limited by the configuration.',
     'raise `rate` in DRBD 8.3, or `c-max-rate` and `c-fill-target` later, and check the network and the disks',
   ],
+  [
+    /^0 [Nn]odes (?:configured|and ).*/,
+    'open',
+    'The cluster has no nodes. Pacemaker adds them once corosync has formed a ring.',
+    'corosync-quorumtool -s',
+  ],
   [/^flags 0x0{7}(?:0|8 fs_reg)$/, 'note', 'A lockspace of dlm is working.'],
   [
     /^State: Connect failed$/,

@@ -182,12 +182,12 @@ function repeats(later: Run, own: Run, { topic }: Trouble): boolean {
 }
 
 /** One command, with its output as `text`. */
-interface Run extends Command, StatusText {
+export interface Run extends Command, StatusText {
   readonly line: number
   readonly isLast: boolean
 }
 
-function runsIn({ file, text }: StatusText): Run[] {
+export function runsIn({ file, text }: StatusText): Run[] {
   const lines = text.split('\n')
   const commands = lines
     .flatMap((one, i) => {

@@ -1,5 +1,6 @@
 import { type Diagnosis, diagnose } from '../diagnosis.ts'
 import type { Present } from '../facts/present.ts'
+import type { FileFacts } from '../facts/store.ts'
 import { textOf } from '../incidents/answer.ts'
 import { survey } from '../survey.ts'
 import { tellersOf } from '../tellers.ts'
@@ -7,13 +8,14 @@ import { tellersOf } from '../tellers.ts'
 /** Diagnoses logs that are given as text. */
 export async function diagnosed(texts: readonly string[], present: Present = {}): Promise<Diagnosis> {
   const given = []
+  const idle: FileFacts[] = []
   for (const [i, text] of texts.entries()) {
     const pieces = async function* () {
       yield Buffer.from(`${text}\n`)
     }
-    for (const log of await survey({ file: `${i}.log`, pieces })) given.push({ log, told: undefined })
+    for (const log of await survey({ file: `${i}.log`, pieces }, undefined, idle)) given.push({ log, told: undefined })
   }
-  return diagnose(tellersOf(given, () => undefined).tellers, present)
+  return diagnose(tellersOf(given, () => undefined).tellers, present, idle)
 }
 
 /** Returns all sentences of each answer that is more than a note. */

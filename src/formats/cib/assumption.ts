@@ -9,3 +9,6 @@ export interface CibDiagnostic extends Diagnostic {
   /** The resources that it is about. */
   readonly names?: readonly string[]
 }
+
+/** The options of quorum and of its device that a text of pcs or crmsh sets, by their names in corosync.conf. */
+export type ListedQuorum = ReadonlyMap<string, string>

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { nearest } from '../nearest.ts'
-import type { CibDiagnostic } from './assumption.ts'
+import type { CibDiagnostic, ListedQuorum } from './assumption.ts'
 import { findDefect } from './defects.ts'
 import { tooManyInstances } from './instances.ts'
 import { upgraded } from './upgrade.ts'
@@ -10,6 +10,9 @@ import { childrenOf, type Element, readXml, within } from './xml.ts'
 export interface ReadCib {
   readonly root: Element | undefined
   readonly diagnostics: readonly CibDiagnostic[]
+  /** The XML as it was written, before any upgrade. It is absent for a text, to which the schema does not apply. */
+  readonly xml?: Element | undefined
+  readonly quorum?: ListedQuorum
 }
 
 /** The limit applies to each diagnostic code separately. */
@@ -20,11 +23,12 @@ const maxWarnings = 100
  * validates, `text` reads the output of pcs and crm, and `verbatim` and `patchset` serve edits.
  */
 export function readCib(text: string, file: string): ReadCib {
-  return cibFrom(readXml(text, file), text, file)
+  const read = readXml(text, file)
+  return cibFrom({ ...read, xml: read.root }, text, file)
 }
 
 /** Checks the structure and the limits of a parsed CIB, and upgrades it to the current schema. */
-export function cibFrom({ root, diagnostics }: ReadCib, text: string, file: string): ReadCib {
+export function cibFrom({ root, diagnostics, ...rest }: ReadCib, text: string, file: string): ReadCib {
   if (!root) return { root, diagnostics }
   const at = findingsIn(text, file)
   if (root.name !== 'cib' || !within(root, 'configuration')) {
@@ -43,7 +47,7 @@ export function cibFrom({ root, diagnostics }: ReadCib, text: string, file: stri
   const current = upgraded(root, (element, what) => {
     if (changes.length < maxWarnings) changes.push(at(element, 'warning', 'CB010', `since Pacemaker 2 ${what}`))
   })
-  return { root: current, diagnostics: [...diagnostics, ...unknownResourceWarnings(root, at), ...changes] }
+  return { ...rest, root: current, diagnostics: [...diagnostics, ...unknownResourceWarnings(root, at), ...changes] }
 }
 
 function unknownResourceWarnings(root: Element, at: ReturnType<typeof findingsIn>): readonly Diagnostic[] {
@@ -91,7 +95,8 @@ function idsOf(configuration: Element | undefined): ReadonlySet<string> {
   return ids
 }
 
-function namesIn({ attributes: a, children }: Element): readonly string[] {
+/** The resources, tags and templates that a constraint names. */
+export function namesIn({ attributes: a, children }: Element): readonly string[] {
   const sets = children.filter(child => child.name === 'resource_set').flatMap(set => childrenOf(set, 'resource_ref'))
   return [a.rsc, a['with-rsc'], a.first, a.then, ...sets.map(one => one.attributes.id)].filter(
     (id): id is string => id !== undefined,

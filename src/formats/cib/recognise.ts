@@ -12,6 +12,14 @@ export function isMonitorXml(text: string): boolean {
   )
 }
 
+/** Whether a text is a whole output of crm_mon for a cluster that has no nodes, or that does not run. */
+export function isStatusWithoutNodes(text: string): boolean {
+  if (isMonitorXml(text))
+    return /<\/(?:crm_mon|pacemaker-result)>/.test(text) && !/<node |<nodes_configured number="[1-9]/.test(text)
+  const counts = [...text.matchAll(/^[>\t *]{0,20}(\d+) nodes? (?:configured|and )/gim)]
+  return text.includes('Current DC: ') && counts.length > 0 && counts.every(([, count]) => count === '0')
+}
+
 const signs =
   /(?:^|[\s#$])(?:pcs (?:-\S+|resource|constraint|stonith(?! (?:fence|confirm|sbd))|property|status|config)|crm (?:configure|status))\s|^[>\t ]{0,20}(?:primitive \S+ \S|(?:coll?ocation|order|location) \S+ .{0,200}: |node (?:\d+:|\$id=))| \(class=\w| Constraints:|Online: \[|Current DC: |\((?:ocf|stonith):\S{1,200}\):/m
 

@@ -1,6 +1,11 @@
 import { withoutEscapes } from '../ansi.ts'
 import { largestFile, looksLikeBooth } from '../booth/booth-conf.ts'
-import { looksLikeCibOrText, looksLikeResourceList, looksLikeStatusPart } from '../cib/recognise.ts'
+import {
+  isStatusWithoutNodes,
+  looksLikeCibOrText,
+  looksLikeResourceList,
+  looksLikeStatusPart,
+} from '../cib/recognise.ts'
 import { logLine } from '../corosync-log.ts'
 import { logTime, timeIn } from '../log-times.ts'
 import { isBzip2 } from '../packed.ts'
@@ -34,8 +39,14 @@ export function targetKind(target: string): TargetKind {
   if (isCib(target)) return 'cib'
   if (cibName.test(target)) {
     if (!statsOf(target)) return 'cib'
-  } else if (!/\.conf$|[\\/]/i.test(target)) return 'model'
+  } else if (!/\.conf$|[\\/]/i.test(target) && !hasSettings(target)) return 'model'
   return isBooth(target) ? 'booth' : 'corosync'
+}
+
+/** Whether a file has a section of a corosync.conf, or a member of a booth.conf. */
+function hasSettings(file: string): boolean {
+  const setting = /^[ \t]*(?:(?:totem|nodelist|quorum|logging)\s{0,80}\{|(?:site|arbitrator)[ \t]*=)/m
+  return statsOf(file)?.isFile() === true && setting.test(outputIn(peek(file, inspected.log)))
 }
 
 /** Classifies a file given to `muster conform` or `muster show`. */
@@ -71,14 +82,16 @@ export function notTrace(file: string): string | undefined {
     return 'a corosync.conf: use muster check, or give it to muster conform with --config'
   const checked = forCheck(file)
   if (checked !== undefined)
-    return `${checked}: use muster check${/CIB|configuration of Pacemaker/.test(checked) ? ', or muster explain together with logs' : ''}`
+    return `${checked}: use muster check${checked === cibAs.xml || checked === cibAs.text ? ', or muster explain together with logs' : ''}`
   if (text.split(/\r?\n/).every(line => emptyJournal.test(line)))
     return 'a journal with no lines of corosync: check the unit, the time range and your permissions'
   const unknown = recordingKind(file) === 'trace' && !isRecordedTrace(file) && !/^\s*\{\s*"/m.test(text)
   return notConfiguration(file) ?? (unknown ? noLog : undefined)
 }
 
-const noLog =
+const cibAs = { xml: 'a CIB', text: 'a configuration of Pacemaker' }
+
+export const noLog =
   'not a log, a packet capture or a trace: no line at its start is recognised. Give log lines as they were written, with time and program'
 
 /** Whether a file, such as a log, contains a status output that `muster check` would read. */
@@ -113,15 +126,16 @@ function forCheck(file: string): string | undefined {
   if (/^\s*<(?:pacemaker-result|crm_mon)\b|Current DC: /m.test(text)) return 'a status of Pacemaker'
   if (isMembership(file)) return 'a status'
   if (/^\s*SBD_\w+=/m.test(text)) return 'the configuration of sbd'
-  if (/^\s*</.test(text)) return /<cib[\s>]/.test(text) ? 'a CIB' : undefined
+  if (/^\s*</.test(text)) return /<cib[\s>]/.test(text) ? cibAs.xml : undefined
   if (looksLikeResourceList(text)) return 'a status of Pacemaker'
-  if (looksLikeCibOrText(text)) return 'a configuration of Pacemaker'
+  if (looksLikeCibOrText(text)) return cibAs.text
   return isBooth(file) && /^\s*(?:site|arbitrator)\s*=/m.test(text) ? 'a booth.conf' : undefined
 }
 
 /** Whether a file has a status or a part of one, but no Pacemaker cluster to explore. */
 export function isMembership(file: string): boolean {
   const text = outputIn(peek(file, inspected.cib))
+  if (isStatusWithoutNodes(text)) return true
   // A few lines of a log that were pasted without their times leave it a status.
   const timed = text.split('\n').filter(line => timeIn(line) !== undefined || logLine(line) !== undefined)
   const part = looksLikeStatusPart(text) && (/ debug-\w+ /.test(text) || !isLog(Buffer.from(timed.join('\n'))))

@@ -1,9 +1,10 @@
 import type { Cib } from '../../../../gen/policy/cib.ts'
-import { asRecorded, bringAllUp } from '../../../../gen/survival/faults.ts'
+import { asRecorded, bringAllUp, withPromotionScores } from '../../../../gen/survival/faults.ts'
 import { multipleActive, type Scene } from '../../../../gen/survival/properties.ts'
+import type { Voting } from '../../../../gen/survival/quorum.ts'
 import { planOf } from '../../../../gen/survival/reaction.ts'
 import { members } from '../../../../gen/survival/situation.ts'
-import { rec, type SortedSet, setOf } from '../../../core/value.ts'
+import { mapOf, rec, type SortedSet, setOf } from '../../../core/value.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { PolicyInput } from '../../../policy/input.ts'
 import { promotionsOf } from '../../../policy/nodes.ts'
@@ -19,6 +20,13 @@ export interface Bounds {
   readonly faults: number
   /** Whether to use the independence and symmetry reductions. By default the size of the cluster decides. */
   readonly reduced?: boolean
+}
+
+/** What is known of a cluster beyond its CIB. */
+export interface Surroundings {
+  readonly voting?: Voting
+  /** The promotion scores that the agents of these primitives set on each node before any fault. */
+  readonly scores?: ReadonlyMap<string, ReadonlyMap<number, number>>
 }
 
 /** The combined results of all searches of a cluster. */
@@ -50,14 +58,17 @@ const maxUnreducedEffort = 50_000
 export async function searchCluster(
   document: Document,
   input: PolicyInput,
-  bounds: Bounds,
+  { voting, scores = new Map(), ...bounds }: Bounds & Surroundings,
   run: Run,
   onPhase: (what: string) => void,
   early?: (results: EarlyResults) => void,
 ): Promise<SearchResults> {
-  const given = scopeOf(document, input)
+  const scored = (state: Scope['start']) =>
+    [...scores].reduce((at, [name, own]) => withPromotionScores(at, name, mapOf([...own])), state)
+  const plain = scopeOf(document, input)
+  const given = { ...plain, start: scored(rec({ ...plain.start, voting: voting ?? null })) }
   const recorded = members(input.cib).size > 0 ? new Search(given, run) : undefined
-  const { start } = new Search({ ...given, start: bringAllUp(given.start, given.site) }, run)
+  const { start } = new Search({ ...given, start: scored(bringAllUp(given.start, given.site)) }, run)
   const reduced = bounds.reduced ?? effortOf(start, bounds.faults) > maxUnreducedEffort
   const whole: Scope = { ...given, start: start.at, tries: reduced ? 'losses' : 'all' }
   const search = new Search(whole, run)

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto'
 import type { Cib, NodeEntry } from '../../../../gen/policy/cib.ts'
-import { applyEvent, type Event, partitionOf, type Site_ } from '../../../../gen/survival/faults.ts'
+import { applyEvent, type Event, isolatedView, type Site_ } from '../../../../gen/survival/faults.ts'
 import {
   disturbances,
   type Finish,
@@ -60,7 +60,7 @@ export class Reactor {
     const scene = this.settle(afterEvent)
     const violations = [...violationsIn(scene, start.survey), ...disturbances(was, event, scene)]
     if (event.kind === 'NodeLost' && mayKeepRunning(fencer, afterEvent, event.host)) {
-      const alone = this.settle(partitionOf(was.at, setOf([event.host])))
+      const alone = this.settle(isolatedView(was.at, event.host))
       violations.push(...splitViolations(fencer, was, event.host, scene, alone))
     }
     return { scene, violations }

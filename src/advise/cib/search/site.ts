@@ -1,7 +1,6 @@
 import { applicable, usersOf } from '../../../../gen/cluster/fence-levels.ts'
 import type { NodeEntry } from '../../../../gen/policy/cib.ts'
 import { schedule } from '../../../../gen/policy/scheduler.ts'
-
 import { type Block, emptyContext, merged, type Rule } from '../../../../gen/policy/values.ts'
 import type { Site_ } from '../../../../gen/survival/faults.ts'
 import type { Device } from '../../../../gen/survival/fencer.ts'
@@ -11,6 +10,7 @@ import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
 import { devicesOf, isReal } from '../../../policy/devices.ts'
 import type { Document } from '../../../policy/document.ts'
 import type { PolicyInput } from '../../../policy/input.ts'
+import { knownAgent } from '../../../policy/known-agents.ts'
 import { parametersIn } from '../../../policy/parameters.ts'
 import { make, valuesOf } from '../../../policy/records.ts'
 import { matchingLevels } from '../../../policy/topology.ts'
@@ -46,8 +46,7 @@ function pingAttribute(params: Texts): Block {
 }
 
 function levelsOf(document: Document, input: PolicyInput, parameters: (name: string) => Texts) {
-  // fence_kdump succeeds only for a node that writes a dump.
-  const devices = devicesOf(document.root, input).filter(one => one.type !== 'fence_kdump')
+  const devices = devicesOf(document.root, input).filter(one => knownAgent(one.type).fencing !== 'conditional')
   if (devices.length === 0) return new List(input.nodes.map(() => List.of<List<Device>>()))
   const { work } = schedule(input.cib)
   const users = new Map(devices.map(({ name }) => [name, usersOf(work, name)]))

@@ -26,10 +26,19 @@ export function nodeSymmetryOf(scope: Scope): NodeSymmetry {
   return {
     hosts: scene => setOf(signatures(scene).map((one, _, all) => all.indexOf(one))),
     key: scene => {
-      const { silent, revoked, outvoted } = scene.at
+      const { silent, revoked, outvoted, voting } = scene.at
       const lacks = scene.survey.lacks.items.map(one => one.goal.name + one.cause.kind)
       return digest(
-        [scene.finish.kind, key(silent), key(revoked), outvoted, lacks, ...signatures(scene).sort()].join('\n'),
+        [
+          scene.finish.kind,
+          key(silent),
+          key(revoked),
+          outvoted,
+          voting?.expected,
+          voting?.decider,
+          lacks,
+          ...signatures(scene).sort(),
+        ].join('\n'),
       )
     },
   }
@@ -60,6 +69,7 @@ function nodeClasses({ start, site }: Scope): readonly string[] {
     digest(
       JSON.stringify([
         connection,
+        start.voting && [start.voting.votes.get(host), start.voting.tieBreakers.items.indexOf(host)],
         locations.items.map(one => one.scores.at(host)),
         compared.map(name => attributes.get(name)?.text),
         key(utilizationOf(attributes)),

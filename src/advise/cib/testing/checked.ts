@@ -56,9 +56,9 @@ export function checked(parts: Parts): Promise<CibCheck> {
 /** Two nodes and a fence device in crm syntax, then these lines. */
 export function checkedText(lines: string, options: Partial<CibOptions> = {}): Promise<CibCheck> {
   const text = `node 1: a\nnode 2: b\nprimitive power stonith:fence_ipmilan params pcmk_delay_max=5\n${lines}`
-  const { root, diagnostics } = readCibOrText(text, 'cib.crm')
+  const { root, diagnostics, ...read } = readCibOrText(text, 'cib.crm')
   if (!root) throw new Error('this is no CIB')
-  return checkCib('cib.crm', root, diagnostics, { faults: 1, now: 1_700_000_000, ...options })
+  return checkCib('cib.crm', root, diagnostics, { faults: 1, now: 1_700_000_000, ...read, ...options })
 }
 
 /** One line per finding: severity, property, meaning, schedule, and the remedy if it was checked. */

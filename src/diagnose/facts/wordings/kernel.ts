@@ -9,6 +9,10 @@ function drbd(message: RegExp, more = /(?:)/): RegExp {
   return new RegExp(String.raw`(?<name>(?:drbd ?|d-con )[\w./-]+)(?![\w./-])${more.source}.*${message.source}`)
 }
 
+/** The kernel's other first lines, which an excerpt may have without the version. */
+export const earlyInBoot: RegExp =
+  /^(?:\[ *[\d.]+\] )?(?:Command line: |Kernel command line: |(?:e820: )?BIOS-provided physical RAM|BIOS-e820: |Booting Linux on |Initializing cgroup subsys cpuset|microcode: microcode updated early|The list of certified hardware|KERNEL supported cpus|x86\/fpu: Supporting XSAVE|DMI: )/
+
 export const kernel: Wordings = {
   programs: /^kernel$/,
   lines: [
@@ -168,13 +172,15 @@ export const kernel: Wordings = {
     ['split-brain-resolved', drbd(/Split-Brain detected, manually solved/)],
     ['panic', /[Ss]ys[Rr]q ?: (?<reason>Trigger a crash)/],
     ['panic', /Kernel panic - not syncing: (?<reason>.*)/],
-    ['boot', /^(?:\[ *[\d.]+\] )?Linux version \d/],
+    ['boot', /^(?:\[ *[\d.]+\] )?Linux version \d/, { name: 'version' }],
+    ['boot', earlyInBoot],
   ],
 }
 
 export const systemd: Wordings = {
   programs: /^systemd(?:-logind|-shutdown|-journald)?$/,
   lines: [
+    ['booted', /^Reached target (?:\S+ - )?(?:Local File Systems|System Initialization|Multi-User System)/],
     ['load', /^Under (?<name>memory pressure), flushing caches/],
     ['host-shutdown', /^(?:The s|S)ystem (?:is rebooting|is powering down|will (?:reboot|power off) now)/],
     // A user's own systemd reaches the target "Shutdown" at each logout.

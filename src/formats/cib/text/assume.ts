@@ -222,7 +222,7 @@ function promotion(draft: Draft, status: Status): void {
       clone,
       'the text has no promotion scores: assuming that any node may be promoted, and that agents prefer one that already is',
       'promotion',
-      promoted.length === 0 ? clone.attributes.id : undefined,
+      clone.attributes.id,
     )
   }
 }

@@ -8,7 +8,7 @@ import { entry, identifier, ParseError, type Word, Words } from './words.ts'
 
 /** Commands that only print, or whose changes do not affect scheduling. */
 const readOnlyCommands = [
-  /^(?:crm_mon|crm(?: configure)?$|(?:pcs|crm) (?:status|config|host|pcsd|alert|acl|quorum|qdevice|ra|cib)\b)/,
+  /^(?:crm_mon|crm(?: configure)?$|(?:pcs|crm) (?:status|config|host|pcsd|alert|acl|quorum(?! update| device (?:add|update|remove|delete))|qdevice|ra|cib)\b)/,
   /^(?:pcs|crm) cluster (?:cib|cib-push|auth|start|enable|disable|status|sync|verify)\b/,
   /^pcs (?:resource(?: op)? defaults|constraint (?:location|order|colocation|ticket)|stonith level|node (?:attribute|utilization)|\w+)(?:$| (?:show|config|list|status|describe|ref|agents|providers|standards)(?: |$))/,
   /^(?:pcs|crm) (?:resource|stonith) (?:restart|status|show|failcount show|history)(?: |$)/,
@@ -49,7 +49,10 @@ function withoutFlags(words: readonly Word[]): { rest: Word[]; flags: Map<string
     else
       flags.set(
         flag,
-        value ?? (/^(?:f|group|before|after|name|node|transport|token)$/.test(flag) ? (words[++i]?.text ?? '') : ''),
+        value ??
+          (/^(?:f|group|before|after|name|node|transport|token|qdevice-algo)$/.test(flag)
+            ? (words[++i]?.text ?? '')
+            : ''),
       )
   }
   return { rest, flags }
@@ -85,6 +88,19 @@ function ofNodes(values: Readonly<Record<string, string>>): Command {
     for (const name of names)
       draft.set(draft.node(name, words.start), 'instance_attributes', pairsAt(words.start, values))
   }
+}
+
+const quorumOption = /^(?:auto_tie_breaker|last_man_standing|wait_for_all|algorithm)$/
+
+/** Takes the options that decide quorum from the remaining words. */
+function setQuorum(words: Words, draft: Draft): void {
+  for (const [name = '', value = ''] of words.all(/^/).map(word => word.split('=')))
+    if (quorumOption.test(name)) draft.quorum.set(name, value)
+}
+
+const addDevice: Command = (words, draft, flags) => {
+  draft.quorum.set('model', 'net').set('algorithm', flags.get('qdevice-algo') ?? 'ffsplit')
+  setQuorum(words, draft)
 }
 
 const standby = { standby: ofNodes({ standby: 'on' }), unstandby: ofNodes({ standby: '' }) }
@@ -123,10 +139,17 @@ const commands: Readonly<Record<string, Command>> = {
     if (!flags.has('name')) words.need('the name of the cluster')
     for (const word of words.all(/^(?!(?:transport|totem|quorum)$)/))
       if (!word.includes('=')) draft.node(word.split(',')[0] ?? word, words.start)
-    // The rest is for corosync.
-    words.all(/^/)
+    words.all(/^(?!quorum$)/)
+    setQuorum(words, draft)
+    // pcs 0.9 has flags for these options.
+    for (const [name, value] of flags) if (quorumOption.test(name)) draft.quorum.set(name, value)
     draft.complete.add('nodes').add('properties')
   },
+  'pcs quorum update': setQuorum,
+  'pcs quorum device update': setQuorum,
+  'pcs quorum device add': addDevice,
+  'pcs quorum device delete': (_, draft) => void draft.quorum.delete('model'),
+  'crm cluster init qdevice': addDevice,
   'crm configure': readCrm,
   ...below('crm resource', { ban, move, migrate: move, clear, unmove: clear, unmigrate: clear, manage, unmanage }),
   ...below('crm resource', { stop: disable, start: metaCommand({ 'target-role': 'Started' }) }),

@@ -38,6 +38,8 @@ export class Draft {
   >()
   /** Resources that only constraints name, each with the defined one that is probably meant. */
   readonly misspelt = new Map<DraftElement, string>()
+  /** The options of quorum and of its device. */
+  readonly quorum = new Map<string, string>()
   #work = 0
 
   assume(at: Position, what: string, assumed: Assumed = 'other', resource?: string): void {

@@ -42,6 +42,10 @@ export class ListedConstraints {
     const set = this.last?.children.at(-1)
     const head = () => ({ id: words.take(/^[^=]+$/), ...words.attributes() })
     if (label === '') return this.#sentence(at)
+    if (label === 'Resource' && !words.more) {
+      this.#subject = this.last = undefined
+      throw new ParseError(at, 'pcs does not name the resources of a location constraint on a set: give the XML')
+    }
     if (label === 'Resource') this.#subject = { rsc: words.need('a resource') }
     else if (label === 'Resource pattern') this.#subject = { 'rsc-pattern': words.need('a pattern', /./) }
     else if (/^(?:Enabled on|Disabled on|Node)$/.test(label) && words.more) this.#onNode(at, label, words)

@@ -3,7 +3,7 @@ import type { Draft } from './draft.ts'
 import { append, type DraftElement, element, nvpair, operation, section } from './elements.ts'
 import type { Statement } from './lines.ts'
 import type { Nesting } from './nesting.ts'
-import { entry, type Words, wordsAt } from './words.ts'
+import { entry, type Pair, type Words, wordsAt } from './words.ts'
 
 /** A line of a listing: the label before its colon, and the words after it. */
 export interface Labelled {
@@ -62,7 +62,17 @@ function begin({ at, label, words }: Labelled, nesting: Nesting, draft: Draft): 
 export function listedSet(kind: string, { at, words }: Labelled): DraftElement {
   const id = words.take(/^[^=]+$/)
   const own = id !== undefined && words.position.line === at.line ? words.attributes(/^score=/) : {}
-  return element(kind, at, { id, ...own }, words.pairs().map(nvpair))
+  return element(kind, at, { id, ...own }, listedPairs(words).map(nvpair))
+}
+
+/** pcs 0.12 prints `(id: ID)` after each default. */
+export function listedPairs(words: Words): Pair[] {
+  const pairs = words.pairs()
+  while (pairs.length > 0 && words.sees(/^\(id:/)) {
+    if (words.take(/./) === '(id:') words.need('an id', /\)$/)
+    pairs.push(...words.pairs())
+  }
+  return pairs
 }
 
 /** `monitor interval=10s (ID)`, or since pcs 0.11 `monitor: ID interval=10s`. */

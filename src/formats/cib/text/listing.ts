@@ -3,7 +3,7 @@ import type { Draft } from './draft.ts'
 import { append, type DraftElement, element, pairsAt, section } from './elements.ts'
 import type { Statement } from './lines.ts'
 import { kindOfListed, ListedConstraints, optionWords } from './listed-constraints.ts'
-import { beginsResource, type Labelled, listedResource, listedSet } from './listed-resources.ts'
+import { beginsResource, type Labelled, listedPairs, listedResource, listedSet } from './listed-resources.ts'
 import { Nesting } from './nesting.ts'
 import { readExpression } from './rules.ts'
 import { entry, identifier, type Pair, Words, wordsOf } from './words.ts'
@@ -19,6 +19,7 @@ type Topic =
   | 'utilization'
   | 'tags'
   | 'addresses'
+  | 'quorum'
   | 'ignored'
 
 /** The topic below each heading. Ignored topics do not affect scheduling. */
@@ -35,7 +36,7 @@ const headings: Readonly<Record<string, Topic>> = {
   'Node Utilization': 'utilization',
   Tags: 'tags',
   Alerts: 'ignored',
-  Quorum: 'ignored',
+  Quorum: 'quorum',
 }
 
 /** Commands whose output has no heading. */
@@ -43,6 +44,7 @@ const headinglessCommands: readonly (readonly [RegExp, Topic])[] = [
   [/^pcs resource defaults/, 'rsc_defaults'],
   [/^pcs resource op defaults/, 'op_defaults'],
   [/^pcs tag/, 'tags'],
+  [/^pcs quorum(?: config)?$/, 'quorum'],
 ]
 
 const deepestRule = 16
@@ -99,7 +101,9 @@ export class Listing {
     if (topic && !(label === 'Resources' && words.more)) {
       this.#begin(topic)
       this.#indent = at.indent
-      if (topic === 'properties') this.#draft.complete.add(topic)
+      // pcs 0.12 omits empty sections, and prints that of quorum last.
+      if (topic === 'properties' || (topic === 'quorum' && this.#draft.complete.has('nodes')))
+        this.#draft.complete.add('properties')
       return true
     }
     const impliedKind = kindOfListed(at)
@@ -131,6 +135,8 @@ export class Listing {
         return this.#ofNode(topic === 'attributes' ? 'instance_attributes' : topic, at) && skip(words)
       case 'tags':
         return this.#tag(line)
+      case 'quorum':
+        return this.#quorum(line)
       case 'ignored':
         return at.indent > this.#indent && skip(words)
       case 'properties':
@@ -149,9 +155,16 @@ export class Listing {
       this.#last = append(holder, set)
       return true
     }
-    const pairs = line.label === '' && line.words.sees(/^[^\s=]+:$/) ? withColon(line) : line.words.pairs()
+    const pairs = line.label === '' && line.words.sees(/^[^\s=]+:$/) ? withColon(line) : listedPairs(line.words)
     this.#draft.set(holder, kind, pairs)
     return pairs.length > 0
+  }
+
+  #quorum({ at, label, words }: Labelled): boolean {
+    if (/^(?:Options|Device|Heuristics)$/.test(label)) return true
+    const [, name, value = ''] = /^(Model|[a-z][\w-]*): (.*)/.exec(at.text) ?? []
+    if (name) this.#draft.quorum.set(name.toLowerCase(), value)
+    return name !== undefined && skip(words)
   }
 
   #ofNode(kind: string, at: Statement): boolean {

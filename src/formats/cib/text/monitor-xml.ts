@@ -49,6 +49,8 @@ function lineOf({ name, values: a }: Open, open: readonly Open[]): string | unde
       return a.present === 'true'
         ? `Current DC: ${a.name} - partition ${a.with_quorum === 'true' ? 'with' : 'WITHOUT'} quorum`
         : 'Current DC: NONE'
+    case 'nodes_configured':
+      return a.number === '0' ? '0 nodes configured' : undefined
     case 'cluster_options':
       if (a['stop-all-resources'] === 'true' && a['maintenance-mode'] !== 'true') return keepsStopped
       return a['maintenance-mode'] === 'true' ? '*** Resource management is DISABLED ***' : propertiesOf(a)

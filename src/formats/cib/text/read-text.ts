@@ -1,6 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostic.ts'
-import type { CibDiagnostic } from '../assumption.ts'
-import type { Element } from '../xml.ts'
+import type { ReadCib } from '../read-cib.ts'
 import { complete } from './assume.ts'
 import { readCommand } from './commands.ts'
 import { readCrm, readCrmXml } from './crm.ts'
@@ -20,10 +19,7 @@ const limits = { characters: 4 * 2 ** 20, lines: 100_000, ofStatement: 50_000, r
  * the parser of each tool applies them to a `Draft`, `assume` fills the gaps, and `history` builds the status section.
  * Elements have the positions of their source lines. Never throws; `root` is absent when there is an error.
  */
-export function readText(
-  text: string,
-  file: string,
-): { readonly root: Element | undefined; readonly diagnostics: readonly CibDiagnostic[] } {
+export function readText(text: string, file: string): ReadCib {
   const lines = text.slice(0, limits.characters).split(/(?<=\n|\r(?!\n))/, limits.lines + 1)
   const diagnostic = (
     severity: Diagnostic['severity'],
@@ -105,7 +101,7 @@ export function readText(
         ...data,
       })),
     ]
-    return { root, diagnostics }
+    return { root, diagnostics, ...(draft.quorum.size > 0 && { quorum: draft.quorum }) }
   } catch (error) {
     if (error instanceof ParseError) return refuse('CB003', error.at, error.message)
     throw error

@@ -1,0 +1,146 @@
+import { promoted } from '../../../gen/policy/state.ts'
+import { mapOf } from '../../core/value.ts'
+import { knownAgent } from '../../policy/known-agents.ts'
+import { parametersIn } from '../../policy/parameters.ts'
+import { isPromotable, outermost } from './configured.ts'
+import { type CibFinding, finding } from './finding.ts'
+import { edgesOf, reachable, undirected } from './graph.ts'
+import type { Subject } from './subject.ts'
+
+/** A parameter of `user` names a path that one of the `providers` makes available. */
+interface Need {
+  readonly user: string
+  readonly parameter: string
+  readonly path: string
+  readonly providers: readonly string[]
+}
+
+const most = { providers: 64, depth: 32 }
+
+/** Finds the resources that need the storage of another, and are not tied to it. The search would let them start anywhere. */
+export function storageFindings(subject: Subject): readonly CibFinding[] {
+  const tiesOf = tiesIn(subject)
+  const found = new Map<string, CibFinding>()
+  for (const need of needsIn(subject)) {
+    const ties = need.providers.map(provider => tiesOf(need.user, provider))
+    const best = ties.find(one => one.isColocated) ?? ties.find(one => one.isOrdered) ?? ties[0]
+    if (best && !ties.some(one => one.isColocated && one.isOrdered))
+      found.set(`${need.user} ${best.provider}`, untied(need, best, subject))
+  }
+  return [...found.values()]
+}
+
+function needsIn({ document, input, resources }: Subject): Need[] {
+  const parameters = parametersIn(document, input.resources, mapOf<string, never>([]))
+  const parameterOf = (resource: string, name: string) => parameters(resource)?.parameters.get(name) ?? ''
+  // The paths of a resource in a bundle are those of its container.
+  const primitives = input.resources
+    .map(one => one.entry)
+    .filter(one => one.class === 'ocf' && resources.get(one.name)?.parent?.element.name !== 'bundle')
+  const provided = edgesOf(
+    primitives.flatMap(({ name, type }) =>
+      (knownAgent(type).provides ?? []).map(
+        pattern => [normalised(pattern.replace(/\{(\w+)\}/g, (_, key) => parameterOf(name, key))), name] as const,
+      ),
+    ),
+  )
+  return primitives.flatMap(({ name: user, type }) => {
+    const { needs = [], provides = [] } = knownAgent(type)
+    return needs.flatMap(parameter => {
+      const path = parameterOf(user, parameter)
+      // A mount point lies in the file system of its parent.
+      const paths = ancestry(normalised(path)).slice(provides.includes(`{${parameter}}`) ? 1 : 0)
+      const providers = paths.map(one => provided.get(one)).find(one => one !== undefined) ?? []
+      return providers.length > most.providers
+        ? []
+        : { user, parameter, path, providers: providers.filter(one => one !== user) }
+    })
+  })
+}
+
+/** Gives the names of one device the same form. The device mapper doubles the hyphens in the names of LVM. */
+function normalised(path: string): string {
+  const [, group, volume] = /^\/dev\/(?:mapper\/|disk\/by-id\/dm-name-)((?:[^-]|--){1,256})-([^-].*)$/.exec(path) ?? []
+  const plain = group ? `/dev/${group}/${volume}`.replaceAll('--', '-') : path
+  return plain
+    .replace(/\/+/g, '/')
+    .replace(/\/$/, '')
+    .replace(/^\/dev\/drbd\d+$/, '/dev/drbdN')
+}
+
+/** Returns an absolute path and the folders above it that a resource can provide, the nearest first. */
+function ancestry(path: string): string[] {
+  const names = path.startsWith('/') ? path.split('/', most.depth) : []
+  const all = names.map((_, i) => names.slice(0, names.length - i).join('/'))
+  return all.filter(one => !/^(?:\/dev(?:\/mapper|\/zvol)?)?$/.test(one))
+}
+
+interface Ties {
+  readonly provider: string
+  /** Only the promoted instance provides the storage. */
+  readonly byRole: boolean
+  readonly isColocated: boolean
+  readonly isOrdered: boolean
+}
+
+function tiesIn(subject: Subject): (user: string, provider: string) => Ties {
+  // Two resources that each run with some instance of a clone may still be apart.
+  const binding = subject.colocations.filter(
+    ({ score, primary, dependent }) =>
+      score > 0 &&
+      (!subject.isCloned(primary.resource) ||
+        primary.role === promoted ||
+        (subject.isCloned(dependent.resource) && dependent.role !== promoted)),
+  )
+  const together = undirected(binding.map(one => subject.ends(one)))
+  const among = subject.input.cib.constraints.items.flatMap(one => (one.kind === 'OrderedAmong' ? one._1.order : []))
+  const orders = [...subject.orders, ...among].filter(one => one.strength !== 'Serialize')
+  const earlier = edgesOf(
+    orders.map(one => {
+      const [first, next] = subject.ends(one)
+      return one.nextTask === 'stop' || one.nextTask === 'demote' ? ([first, next] as const) : ([next, first] as const)
+    }),
+  )
+  return (user, provider) => {
+    const [own, other] = [subject.top(user), subject.top(provider)]
+    const written = subject.resources.get(provider)
+    const byRole = written !== undefined && isPromotable(outermost(written))
+    if (own === other)
+      return { provider, byRole, isColocated: true, isOrdered: subject.place(provider) < subject.place(user) }
+    const isEverywhere = subject.isCloned(other) && !byRole
+    return {
+      provider,
+      byRole,
+      isColocated: isEverywhere || reachable(together, own).has(other),
+      isOrdered: reachable(earlier, own).has(other),
+    }
+  }
+}
+
+function untied({ user, parameter, path, providers }: Need, ties: Ties, subject: Subject): CibFinding {
+  const { provider, byRole, isColocated, isOrdered } = ties
+  const [own, other] = [subject.top(user), subject.top(provider)]
+  const lacks = [
+    !isColocated && `keeps it on the same node${byRole ? ' as the promoted instance' : ''}`,
+    !isOrdered && 'starts it afterwards',
+  ]
+  const constraints = [
+    !isColocated && `colocate ${own} with ${byRole ? 'the promoted ' : ''}${other}`,
+    !isOrdered && `order ${byRole ? 'promote' : 'start'} ${other} then start ${own}`,
+  ]
+    .filter(Boolean)
+    .join(', and ')
+  const grouping = `put ${provider} before ${user} in one group`
+  const remedy =
+    own === other
+      ? grouping
+      : subject.isCloned(own) || subject.isCloned(other)
+        ? constraints
+        : `${grouping}, or ${constraints}`
+  const source = providers.length > 1 ? `${provider} or another such resource` : provider
+  const meaning = `${user} needs the storage of ${source} (${parameter}=${path}), but nothing ${lacks.filter(Boolean).join(' or ')}.`
+  return {
+    ...finding('warning', 'hasStorage', subject.lines(user, provider), meaning, remedy),
+    names: [user, provider],
+  }
+}
