@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '7bdf74d96e36ba3b768a06c77e87a5583d133f4be7b0f9cd8c07441a5f7d85d0',
+  hash: '6aa0e4c0ba3f3050974b6a905eaa5fe15640f26f488c2fe25d20d3603c8918d1',
   config: settings.fields,
   phases: [],
   state: rules.state,

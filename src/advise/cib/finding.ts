@@ -1,3 +1,4 @@
+import type { Assumed } from '../../formats/cib/assumption.ts'
 import type { Severity } from '../../lang/tree.ts'
 import { listed } from '../../report/check-text.ts'
 
@@ -26,6 +27,7 @@ export const properties = {
   directed: 'colocation and ordering constraints have the same direction',
   together: 'ordered resources are colocated',
   ordered: 'colocated resources are ordered',
+  hasStorage: 'a resource runs with, and starts after, the storage that its parameters name',
   everywhere: 'clones run on all nodes',
   unprobed: 'a node that runs nothing is not probed',
   promotable: 'agents that need promotion are in promotable clones',
@@ -50,6 +52,8 @@ export interface CibFinding {
   readonly schedule: readonly string[]
   /** All affected resources or nodes. `meaning` may name only some of them. */
   readonly names?: readonly string[]
+  /** What the reader of a text has assumed, if the finding reports that. */
+  readonly assumed?: Assumed
   /** The user's reason for accepting the finding, which then does not count for the verdict. */
   readonly accepted?: string
 }

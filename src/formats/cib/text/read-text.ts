@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostic.ts'
-import type { Element } from '../xml.ts'
+import type { ReadCib } from '../read-cib.ts'
 import { complete } from './assume.ts'
 import { readCommand } from './commands.ts'
 import { readCrm, readCrmXml } from './crm.ts'
@@ -19,10 +19,7 @@ const limits = { characters: 4 * 2 ** 20, lines: 100_000, ofStatement: 50_000, r
  * the parser of each tool applies them to a `Draft`, `assume` fills the gaps, and `history` builds the status section.
  * Elements have the positions of their source lines. Never throws; `root` is absent when there is an error.
  */
-export function readText(
-  text: string,
-  file: string,
-): { readonly root: Element | undefined; readonly diagnostics: readonly Diagnostic[] } {
+export function readText(text: string, file: string): ReadCib {
   const lines = text.slice(0, limits.characters).split(/(?<=\n|\r(?!\n))/, limits.lines + 1)
   const diagnostic = (
     severity: Diagnostic['severity'],
@@ -96,11 +93,15 @@ export function readText(
           one,
           `${one.attributes.id} is named in a constraint but not defined; ${meant} is`,
         ),
+        names: [one.attributes.id ?? ''],
         hint: `write ${meant}, or add the definition of ${one.attributes.id}`,
       })),
-      ...[...draft.assumptions].map(([what, at]) => diagnostic('warning', 'CB009', at, what)),
+      ...[...draft.assumptions].map(([what, { at, ...data }]) => ({
+        ...diagnostic('warning', 'CB009', at, what),
+        ...data,
+      })),
     ]
-    return { root, diagnostics }
+    return { root, diagnostics, ...(draft.quorum.size > 0 && { quorum: draft.quorum }) }
   } catch (error) {
     if (error instanceof ParseError) return refuse('CB003', error.at, error.message)
     throw error
