@@ -36,6 +36,11 @@ test.each([
   [`${promotion}colocation c inf: fs disks`, /as the promoted instance/],
   [`${fs('/dev/sdb')}primitive db pgsql params pgdata=/srv/a/data`, /db needs the storage of fs/],
   [`${fs('/dev/sdb')}primitive in Filesystem params device=/dev/sdc directory=/srv/a/b`, /in needs/],
+  [`${volume}order o Mandatory: vg fs\ncolocation c 10: fs vg`, /same node\./],
+  [`${volume}order o Mandatory: vg fs\ncolocation c inf: fs vg node-attribute=site`, /same node\./],
+  [`${volume}group g vg fs meta collocated=false`, /same node\./],
+  [`${volume}group g vg fs meta ordered=false`, /nothing starts it afterwards/],
+  [`${volume}group g vg fs meta ordered=false\norder o Mandatory: vg fs`, /^$/],
   [`${volume}group g vg fs`, /^$/],
   [`${volume}clone vgs vg\norder o Mandatory: vgs fs`, /^$/],
   [`${volume}${web}colocation c inf: vg web fs\norder o Mandatory: vg web fs`, /^$/],
@@ -66,6 +71,7 @@ const sites = (a: string, b: string) =>
 test.each([
   [sites('PRIM', 'SOK'), /holds.*a is fenced; db promoted on b/],
   [sites('SOK', 'PRIM'), /holds.*b is fenced; db promoted on a/],
+  [sites('SFAIL', 'unknown'), /violated.*b is fenced; db not promoted/],
   [sites('PRIM', 'SFAIL'), /violated.*a is fenced; db not promoted/],
   ['node 1: a attributes lpa_tst_lpt=30\nnode 2: b attributes lpa_tst_lpt=1700000000', /primary on b/],
   [pair, /^(?!.*next:).*one possible placement.*if promoted here.*in that case nothing moves/],
@@ -144,4 +150,21 @@ test.each([
 test('the defaults that pcs 0.12 lists with their ids apply', async () => {
   const listed = 'Resources Defaults:\n  Meta Attrs: set\n    priority=1 (id: set-p)\n    is-managed=false (id: set-m)'
   expect(await report(pair + power + listed)).toMatch(/^(?!.*not parsed).*is-managed is false/)
+})
+
+test('an outweighed colocation is no reason, and an order of storage is never made optional', async () => {
+  const apart = `${pair}${power}${volume}order o Mandatory: vg fs\nlocation l fs 1000: a\nlocation m vg 5000: b\n`
+  expect(await report(`${apart}colocation c 10: fs vg`)).toContain('on a: fs (l)')
+  expect(await report(apart)).not.toContain('Optional')
+})
+
+test("a tie breaker in the text does not survive its own node's loss", async () => {
+  const said = await report(`${pair}${power}${web}pcs quorum update auto_tie_breaker=1`)
+  expect(said).toMatch(/violated.*warning survives.*one node \(a\)/)
+})
+
+test('an attribute that a rule tests and no node shows is an assumption', async () => {
+  const rule = `${power}${web}location l web rule -inf: not_defined site or #uname eq c`
+  expect(await report(pair + rule)).toContain('no node has a value of site,')
+  expect(await report(`node 1: a attributes site=x\nnode 2: b\n${rule}`)).not.toContain('no node has a value')
 })

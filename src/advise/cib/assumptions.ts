@@ -1,4 +1,5 @@
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
+import type { Rule } from '../../../gen/policy/values.ts'
 import { planOf } from '../../../gen/survival/reaction.ts'
 import { mapOf } from '../../core/value.ts'
 import type { CibDiagnostic, ListedQuorum } from '../../formats/cib/assumption.ts'
@@ -15,6 +16,8 @@ import { votingOfConf, votingOfText } from './voting.ts'
 /** A condition of the verdict that the search has not checked. */
 export type Assumption =
   | { readonly kind: 'agents' | 'devices' | 'two-node' | 'majority' | 'quorum-device' }
+  /** Location rules test these node attributes, and the input shows none: `pcs config` omits them. */
+  | { readonly kind: 'attributes'; readonly names: readonly string[] }
   /** `file` is absent if the text of the CIB has the settings. */
   | { readonly kind: 'quorum'; readonly file?: string }
   /** The input has no promotion scores of these primitives, and shows no promoted instance unless `isRoleKnown`. */
@@ -42,7 +45,22 @@ export function premisesOf(subject: Subject, diagnostics: readonly CibDiagnostic
   const quorum = ofQuorum(subject, diagnostics, sources)
   const promotion = ofPromotion(subject, diagnostics)
   const general: Assumption[] = hasDevices ? [{ kind: 'agents' }, { kind: 'devices' }] : [{ kind: 'agents' }]
-  return { ...quorum, ...promotion, assumptions: [...general, ...quorum.assumptions, ...promotion.assumptions] }
+  return {
+    ...quorum,
+    ...promotion,
+    assumptions: [...general, ...quorum.assumptions, ...promotion.assumptions, ...ofAttributes(subject)],
+  }
+}
+
+function ofAttributes({ locations, input }: Subject): Assumption[] {
+  const tested = (rule: Rule): readonly string[] =>
+    rule.kind === 'Attribute' ? [rule.name] : 'parts' in rule ? rule.parts.items.flatMap(tested) : []
+  const sets = input.cib.nodes.items.flatMap(one => [...one.permanent, ...one.transient])
+  const shown = new Set(sets.flatMap(one => one.values.keys))
+  const names = [...new Set(locations.flatMap(one => tested(one.rule)))].filter(
+    one => !one.startsWith('#') && !shown.has(one),
+  )
+  return names.length > 0 ? [{ kind: 'attributes', names }] : []
 }
 
 function ofQuorum(subject: Subject, diagnostics: readonly CibDiagnostic[], { conf, quorum }: QuorumSources): Premises {
@@ -115,6 +133,8 @@ export function assumptionText(one: Assumption): string {
       return `quorum is as ${one.file ?? 'the text'} sets it`
     case 'quorum-device':
       return 'the quorum device votes for the nodes that remain'
+    case 'attributes':
+      return `no node has a value of ${some(one.names)}, since the input shows none`
     case 'promotion':
       return `any node may promote ${some(one.names)}`
     case 'replication': {

@@ -17,6 +17,7 @@ import { isEssential, steeredResources } from './designs.ts'
 import { edgesOf, reachable } from './graph.ts'
 import { clearAdvice } from './leftovers.ts'
 import type { Counterexample } from './search/counterexamples.ts'
+import { needsStorageOf } from './storage.ts'
 import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** Changes that might remove a violation, the least invasive first. `Trials` checks whether they do. */
@@ -35,7 +36,7 @@ function changesFor({ violation, events }: Counterexample, subject: Subject): re
       return ordersBefore(violation.name, subject).flatMap(one => relaxOrder(one, subject))
     case 'Restless': {
       const orders = ordersBefore(violation.name, subject)
-      return [...orders.map(one => colocate(subject.ends(one))), ...orders.map(makeOptional)]
+      return [...orders.map(one => colocate(subject.ends(one))), ...orders.flatMap(one => makeOptional(one, subject))]
     }
     case 'Retried':
       return [
@@ -134,11 +135,12 @@ export function relaxOrder(order: Order, subject: Subject): readonly CibEdit[] {
   const written = subject.resources.get(next)
   if (subject.isCloned(first) && subject.isCloned(next))
     return written && !isTrue(written, 'interleave') ? [setMeta(next, 'interleave', 'true')] : []
-  return subject.boundTo(first).has(next) || order.firstTask !== 'start' ? [] : [makeOptional(order)]
+  return subject.boundTo(first).has(next) || order.firstTask !== 'start' ? [] : makeOptional(order, subject)
 }
 
-function makeOptional({ name }: Order): CibEdit {
-  return amendConstraint(name, { kind: 'Optional' })
+function makeOptional(order: Order, subject: Subject): readonly CibEdit[] {
+  const [first, next] = subject.ends(order)
+  return needsStorageOf(next, first, subject) ? [] : [amendConstraint(order.name, { kind: 'Optional' })]
 }
 
 function colocate([first, next]: readonly [string, string]): Change {

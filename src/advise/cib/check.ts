@@ -23,11 +23,11 @@ import type { Accepted } from '../corosync/accepted.ts'
 import { guessedRoles, type Premises, premisesOf, type QuorumSources } from './assumptions.ts'
 import { constraintFindings } from './constraints.ts'
 import { contradictionFindings } from './contradictions.ts'
-import { type CibFinding, finding } from './finding.ts'
+import { type CibFinding, finding, some } from './finding.ts'
 import { ignoredFindings } from './ignored.ts'
 import { ineffectiveFindings } from './ineffective.ts'
 import { leftoverFindings } from './leftovers.ts'
-import { type Overview, overviewOf } from './overview.ts'
+import { type Loss, type Overview, overviewOf } from './overview.ts'
 import { placementFindings } from './placement-findings.ts'
 import { ignoredResources, rejectedFindings, schemaFindings } from './rejected.ts'
 import { resourceFindings, unfencedFindings } from './resources.ts'
@@ -119,6 +119,7 @@ export async function checkCib(
   const advised = [
     ...(options.xml ? schemaFindings(options.xml) : []),
     ...(hasNodes ? found : []),
+    ...quorumFindings(overview),
     ...staticChecks.flatMap(find => find(subject)),
   ]
     .filter(one => !isStatusOnly || one.property !== 'forgiven')
@@ -146,6 +147,18 @@ export async function checkCib(
   const counts = findings.some(one => one.severity !== 'note' && one.accepted === undefined)
   const verdict = counts ? 'violated' : reasons.length > 0 ? 'incomplete' : 'holds'
   return { file, verdict, findings, reasons, outdated: reasons.length > 0 ? [] : outdated, explored }
+}
+
+/** The check of a corosync.conf reports this as `oneLoss`. Quorum settings in the text of a CIB get no such check. */
+function quorumFindings({ assumptions, losses, resources }: Overview): readonly CibFinding[] {
+  if (!assumptions.some(one => one.kind === 'quorum' && one.file === undefined) || losses.length < 2) return []
+  const stops = (loss: Loss): boolean =>
+    Object.entries(resources).some(([name, { on }]) => on.length > 0 && !loss.resources[name]?.on.length)
+  const names = losses.filter(one => !one.quorate && stops(one)).map(one => one.node)
+  const meaning = `The loss of one node (${some(names)}) costs the others their quorum, and resources stay stopped.`
+  return names.length > 0
+    ? [{ ...finding('warning', 'survives', [], meaning, 'add a node or a quorum device'), names }]
+    : []
 }
 
 function limitHint(limit: boolean | string): string {

@@ -38,6 +38,8 @@ export function replicationOf(sid: string, subject: Subject): Replication | unde
     ({ site }) => site !== undefined && property('glob_prim') === site,
     ({ site }) => property(`site_srHook_${site}`) === 'PRIM',
     ({ last }) => last > lastPrimary.leastTime,
+    // Only a secondary has one of these states.
+    ({ site }) => !/^S(?:OK|FAIL|WAIT)$/.test(property(`site_srHook_${site}`) ?? ''),
   ]
   const [primary] = signs.map(sign => eligible.filter(sign)).find(({ length }) => length === 1) ?? []
   if (!primary) return undefined

@@ -10,7 +10,7 @@ import type { Assumption } from './assumptions.ts'
 import { some } from './finding.ts'
 import { edgesOf } from './graph.ts'
 import type { EarlyResults } from './search/cluster-search.ts'
-import type { Subject } from './subject.ts'
+import { isBan, isMandatory, type Subject } from './subject.ts'
 
 /** The nodes on which a resource runs, and those on which it is promoted. */
 export interface Where {
@@ -97,7 +97,14 @@ function placementReasons({ services, available }: Survey, work: Work_, subject:
   // A primary that runs on every node does not influence the placement.
   const chooses = ({ primary }: Colocation) =>
     primary.role === promoted || primary.role === unpromoted || !everywhere.has(subject.top(primary.resource))
-  const binding = subject.colocations.filter(one => one.score !== 0 && one.dependent.role !== promoted && chooses(one))
+  const hostsOf = edgesOf(services.values.flatMap(({ top, hosts }) => hosts.items.map(host => [top, host] as const)))
+  const isMet = (one: Colocation): boolean => {
+    const [primary = [], dependent = []] = subject.ends(one).map(top => hostsOf.get(top))
+    return isMandatory(one) || isBan(one) || one.score > 0 === dependent.some(host => primary.includes(host))
+  }
+  const binding = subject.colocations.filter(
+    one => one.score !== 0 && one.dependent.role !== promoted && chooses(one) && isMet(one),
+  )
   const partners = edgesOf(
     binding.map(
       one => [subject.ends(one)[1], `${one.score < 0 ? 'away from' : 'with'} ${subject.ends(one)[0]}`] as const,

@@ -1,11 +1,12 @@
 import { promoted } from '../../../gen/policy/state.ts'
 import { mapOf } from '../../core/value.ts'
+import { readBoolean } from '../../formats/cib/data-types.ts'
 import { knownAgent } from '../../policy/known-agents.ts'
 import { parametersIn } from '../../policy/parameters.ts'
 import { isPromotable, outermost } from './configured.ts'
 import { type CibFinding, finding } from './finding.ts'
 import { edgesOf, reachable, undirected } from './graph.ts'
-import type { Subject } from './subject.ts'
+import { isMandatory, type Subject } from './subject.ts'
 
 /** A parameter of `user` names a path that one of the `providers` makes available. */
 interface Need {
@@ -21,13 +22,27 @@ const most = { providers: 64, depth: 32 }
 export function storageFindings(subject: Subject): readonly CibFinding[] {
   const tiesOf = tiesIn(subject)
   const found = new Map<string, CibFinding>()
-  for (const need of needsIn(subject)) {
+  for (const need of needsOf(subject)) {
     const ties = need.providers.map(provider => tiesOf(need.user, provider))
     const best = ties.find(one => one.isColocated) ?? ties.find(one => one.isOrdered) ?? ties[0]
     if (best && !ties.some(one => one.isColocated && one.isOrdered))
       found.set(`${need.user} ${best.provider}`, untied(need, best, subject))
   }
   return [...found.values()]
+}
+
+/** Whether a top-level resource needs the storage of another. */
+export function needsStorageOf(user: string, provider: string, subject: Subject): boolean {
+  return needsOf(subject).some(
+    one => subject.top(one.user) === user && one.providers.some(name => subject.top(name) === provider),
+  )
+}
+
+const known = new WeakMap<Subject, readonly Need[]>()
+
+function needsOf(subject: Subject): readonly Need[] {
+  if (!known.has(subject)) known.set(subject, needsIn(subject))
+  return known.get(subject) ?? []
 }
 
 function needsIn({ document, input, resources }: Subject): Need[] {
@@ -86,8 +101,9 @@ interface Ties {
 function tiesIn(subject: Subject): (user: string, provider: string) => Ties {
   // Two resources that each run with some instance of a clone may still be apart.
   const binding = subject.colocations.filter(
-    ({ score, primary, dependent }) =>
-      score > 0 &&
+    ({ score, attribute, primary, dependent }) =>
+      isMandatory({ score }) &&
+      (attribute === '#uname' || attribute === '#id') &&
       (!subject.isCloned(primary.resource) ||
         primary.role === promoted ||
         (subject.isCloned(dependent.resource) && dependent.role !== promoted)),
@@ -105,8 +121,18 @@ function tiesIn(subject: Subject): (user: string, provider: string) => Ties {
     const [own, other] = [subject.top(user), subject.top(provider)]
     const written = subject.resources.get(provider)
     const byRole = written !== undefined && isPromotable(outermost(written))
-    if (own === other)
-      return { provider, byRole, isColocated: true, isOrdered: subject.place(provider) < subject.place(user) }
+    if (own === other) {
+      const [first, next] = [subject.place(provider), subject.place(user)]
+      const groupIs = (option: string): boolean => readBoolean(written?.parent?.meta.get(option)?.value ?? '') !== false
+      return {
+        provider,
+        byRole,
+        isColocated:
+          groupIs('collocated') ||
+          binding.some(one => one.primary.resource === first && one.dependent.resource === next),
+        isOrdered: groupIs('ordered') ? first < next : orders.some(one => one.first === first && one.next === next),
+      }
+    }
     const isEverywhere = subject.isCloned(other) && !byRole
     return {
       provider,
@@ -125,7 +151,8 @@ function untied({ user, parameter, path, providers }: Need, ties: Ties, subject:
     !isOrdered && 'starts it afterwards',
   ]
   const constraints = [
-    !isColocated && `colocate ${own} with ${byRole ? 'the promoted ' : ''}${other}`,
+    !isColocated &&
+      `colocate ${own} with ${byRole ? 'the promoted ' : ''}${other}${subject.boundTo(own).has(other) ? ' by node, with the score INFINITY' : ''}`,
     !isOrdered && `order ${byRole ? 'promote' : 'start'} ${other} then start ${own}`,
   ]
     .filter(Boolean)
@@ -133,7 +160,9 @@ function untied({ user, parameter, path, providers }: Need, ties: Ties, subject:
   const grouping = `put ${provider} before ${user} in one group`
   const remedy =
     own === other
-      ? grouping
+      ? subject.place(provider) < subject.place(user)
+        ? `remove ${isColocated ? 'ordered' : 'collocated'}=false from their group`
+        : grouping
       : subject.isCloned(own) || subject.isCloned(other)
         ? constraints
         : `${grouping}, or ${constraints}`

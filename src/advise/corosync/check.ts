@@ -12,9 +12,7 @@
  * - The arbiter is the model's node for the server of a quorum device.
  */
 
-import type { Span } from '../../core/diagnostic.ts'
 import { readAnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
-import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { bySeverity } from '../../report/severity.ts'
 import { ignoredOptions } from '../../runtime/control/configure.ts'
 import type { CheckLimits } from '../../search/explore-models.ts'
@@ -22,7 +20,8 @@ import { print } from '../../specs/problems.ts'
 import { readAccepted, withAccepted } from './accepted.ts'
 import { differences } from './differ.ts'
 import { loadCorosyncConf } from './file.ts'
-import type { ConfCheck, ConfFinding } from './finding.ts'
+import type { ConfCheck } from './finding.ts'
+import { spanOf } from './locations.ts'
 import { exploreCluster } from './no-provider.ts'
 import type { CheckedConf } from './summary.ts'
 
@@ -56,7 +55,7 @@ export async function checkConf(file: string, options: AdviceOptions): Promise<C
   const { explored, properties } = await exploreCluster(conf, { ...options, faults })
   const reasons = [...explored.reasons, ...missing.map(one => one.message)]
   const verdict = explored.verdict === 'holds' && missing.length > 0 ? 'incomplete' : explored.verdict
-  const findings = explored.findings.map(one => ({ ...one, at: spanOf(one, conf) }))
+  const findings = explored.findings.map(one => ({ ...one, at: spanOf(one.property, conf) }))
   // A setting that the model omits could affect any property.
   const unsure = missing.length > 0 ? properties.map(one => one.name) : explored.undecided
   const undecided = unsure.filter(name => !findings.some(one => one.property === name))
@@ -83,16 +82,6 @@ export async function loadAnyConf(
   const loaded = await loadCorosyncConf(file)
   const { text } = loaded
   return loaded.conf || text === '' ? loaded : { ...readAnyCorosyncConf(text, file), text }
-}
-
-/** The location of a finding: the first option that its text names and the file sets, or else the quorum section or the nodelist. */
-function spanOf({ meaning, remedy }: ConfFinding, { spans }: CorosyncConf): Span {
-  const words = `${meaning} ${remedy ?? ''}`.match(/[a-z]+(?:_[a-z]+)+/g) ?? []
-  const named = words.map(word => spans.get(`quorum.${word}`)).find(span => span !== undefined)
-  const device = /quorum device/.test(meaning) ? spans.get('quorum.device.model') : undefined
-  const section = spans.get('quorum.provider') ?? spans.get('quorum')
-  const fallback = device ?? section ?? spans.get('nodelist.node.0.ring0_addr')
-  return named ?? fallback ?? { start: 0, end: 0, line: 1, column: 1 }
 }
 
 /** Adds a finding for each setting in which this file differs from an earlier file of the same cluster. */
