@@ -4,7 +4,7 @@ import type { THandler, TIgnore, TMachine } from '../lang/typed.ts'
 import { calling } from './code.ts'
 import type { File } from './file.ts'
 import { documented, handlerArgs, type MachineNames } from './functions.ts'
-import { block, bracketed, type Doc, hard, indent } from './layout.ts'
+import { block, bracketed, type Doc, group, hard, indent, line } from './layout.ts'
 import { quoted } from './names.ts'
 import { comment } from './types.ts'
 
@@ -24,7 +24,10 @@ export function emitReact(machine: TMachine, file: File, names: MachineNames): D
     const [only] = entry.arms
     const reaction =
       entry.arms.length === 1 && only ? only.reaction : byPhase(entry, [match, chosen(names.phase), '(phase)'])
-    return [hard, `.with(${quoted(entry.name)}, () => `, reaction, ')']
+    // A project keeps a long line as it is, because its committed files must still pass `gen --check`.
+    const mayBreak = typeof reaction === 'string' && !file.context.project
+    const body: Doc = mayBreak ? group(indent([line, reaction, ')'])) : [' ', reaction, ')']
+    return [hard, `.with(${quoted(entry.name)}, () =>`, body]
   })
   const known = cases.some(one => Array.isArray(one) && String(one[1]).startsWith(".with('start'"))
   const start: Doc[] = known ? [] : [[hard, `.with('start', () => () => {})`]]

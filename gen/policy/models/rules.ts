@@ -86,6 +86,7 @@ const OnNode$ = maker<PlannedAction>('kind', 'task', 'node')
 const Primitives$ = maker<Fact>('kind', 'names')
 const CloneOf$ = maker<Fact>('kind', 'name', 'member')
 const PrefersAs$ = maker<Fact>('kind', 'name', 'role', 'node', 'score')
+const Word$ = maker<Setting>('kind', '_1')
 const WithAs$ = maker<Fact>('kind', 'dependent', 'dependentRole', 'primary', 'primaryRole', 'score', 'attribute')
 const With$ = maker<Fact>('kind', 'dependent', 'primary', 'score')
 const NodeLost$ = maker<Fact>('kind', 'node')
@@ -333,11 +334,15 @@ export function keepsLocation(e: Execution, fact: Fact): boolean {
         ) <=
           capacity
       }
-      if (fact.kind === 'Meta' && fact.option === 'target-role' && fact.value.kind === 'Word' && fact.value._1 === 'stopped') {
-        const { name: name4 } = fact
-        return !e.final.items.some(c3 => includes(leaves(e, name4), c3.name))
+      if (fact.kind === 'Meta' && fact.option === 'target-role') {
+        const { name: name4, value: role2 } = fact
+        if (same(role2, Word$({ kind: 'Word', _1: 'stopped' }))) {
+          return !e.final.items.some(c3 => includes(leaves(e, name4), c3.name))
+        }
       }
-      return true
+      {
+        return true
+      }
     },
     '106:1',
   )
@@ -390,9 +395,11 @@ export function keepsOrder(e: Execution, fact: Fact): boolean {
     const { first: one, next } = fact
     return leaves(e, one).items.every(f => leaves(e, next).items.every(n => isOrdered(e, f, 0, n)))
   }
-  if (fact.kind === 'BeforeAs' && fact.firstTask === 'promote' && fact.nextTask === 'start' && fact.strength === 'Mandatory' && fact.symmetrical === true) {
-    const { first: one2, next: next2 } = fact
-    return leaves(e, one2).items.every(f2 => leaves(e, next2).items.every(n2 => isOrdered(e, f2, promoted, n2)))
+  if (fact.kind === 'BeforeAs' && fact.firstTask === 'promote' && fact.nextTask === 'start') {
+    const { first: one2, next: next2, strength, symmetrical } = fact
+    if (strength === 'Mandatory' && symmetrical) {
+      return leaves(e, one2).items.every(f2 => leaves(e, next2).items.every(n2 => isOrdered(e, f2, promoted, n2)))
+    }
   }
   if (fact.kind === 'GroupOf') {
     const { members } = fact
@@ -400,7 +407,9 @@ export function keepsOrder(e: Execution, fact: Fact): boolean {
       i => isOrdered(e, itemAt(members, int(i - 1, '131:86'), '131:78'), 0, itemAt(members, i, '131:97'))
     )
   }
-  return true
+  {
+    return true
+  }
 }
 
 /**

@@ -246,7 +246,7 @@ export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   kind: 'machine',
   name: 'CibChooser',
   module: 'policy/models/small-cibs',
-  hash: 'a7cb6859a8358cd0b29458c94ffbe4808ac427e12cd08040ec615a8f0db9915c',
+  hash: 'eadf2be4b0c582ac2cfe9610e926168417c951852217ab62ae72ba221609df04',
   config: settings.fields,
   phases: [],
   state: rules.state,

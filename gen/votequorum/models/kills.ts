@@ -350,7 +350,8 @@ function copyOfTrackedVotes(state: TrackedVotesState): Open<TrackedVotesState> {
 function reactOfTrackedVotes(name: string): Reaction<TrackedVotesWork> {
   return match<string, Reaction<TrackedVotesWork>>(name)
     .with('start', () => () => {})
-    .with('ExpectedVotesChanged', () => (x, { body, at }) => onExpectedVotesChanged(x, body as ExpectedVotesChanged, at))
+    .with('ExpectedVotesChanged', () =>
+      (x, { body, at }) => onExpectedVotesChanged(x, body as ExpectedVotesChanged, at))
     .otherwise(() => ignoring('not handled here'))
 }
 

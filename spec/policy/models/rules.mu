@@ -109,7 +109,7 @@ fn keepsLocation(e: Execution, fact: Fact): bool = match fact {
   NodeAttribute(node, "standby", Yes) => no c in e.final: c.node == node
   NodeAttribute(node, "#utilization:cpu", Number(capacity)) =>
     sum([limitOf(e, c.name, "#utilization:cpu", 0) for c in e.final where c.node == node]) <= capacity
-  Meta(name, "target-role", Word("stopped")) => no c in e.final: c.name in leaves(e, name)
+  Meta(name, "target-role", role) where role == Word("stopped") => no c in e.final: c.name in leaves(e, name)
   _ => true
 }
 
@@ -126,7 +126,7 @@ fn keepsColocation(e: Execution, fact: Fact): bool = match fact {
 
 fn keepsOrder(e: Execution, fact: Fact): bool = match fact {
   Before(one, next) => forall f in leaves(e, one), n in leaves(e, next): isOrdered(e, f, 0, n)
-  BeforeAs(one, "promote", next, "start", Mandatory, true) =>
+  BeforeAs(one, "promote", next, "start", strength, symmetrical) where strength == Mandatory and symmetrical =>
     forall f in leaves(e, one), n in leaves(e, next): isOrdered(e, f, promoted, n)
   GroupOf(_, members) => forall i in drop(indices(members), 1): isOrdered(e, members[i - 1], 0, members[i])
   _ => true

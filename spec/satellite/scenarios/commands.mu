@@ -2,7 +2,7 @@
 
 use satellite/satellite: Lost, SatellitesReloaded, SteerSatellites
 use satellite/messages: Handshake, ParentDeliver
-use satellite/models/bench: Transmit, InstallRing, ringId, pos, anyParent, newcomer, ParentBench
+use satellite/models/bench: Transmit, InstallRing, ringId, pos, newcomer, ParentBench
 
 scenario "a command that cannot be carried out is refused with its reason" on ParentBench with {
   Parent { satellites: anyParent([3, 5]) }

@@ -4,7 +4,7 @@ use totem/types: Transitional
 use votequorum/messages: QuorumChanged
 use satellite/satellite: Lost, SatellitesReloaded, SteerSatellites
 use satellite/messages: SatelliteTable, ParentDeliver, newEntry, emptyTable
-use satellite/models/bench: Transmit, InstallRing, ringId, pos, anyParent, inGroup, newcomer, legacy, ParentBench
+use satellite/models/bench: Transmit, InstallRing, ringId, pos, inGroup, newcomer, legacy, ParentBench
 
 scenario "only the reports of this ring and round count" on ParentBench {
   settle for 100ms

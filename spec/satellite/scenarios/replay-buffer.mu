@@ -4,7 +4,7 @@ use totem/types: Deliver, Straggling, Regular
 use totem/sync: Turn, Activate
 use satellite/satellite: NumberedMessage, Lost
 use satellite/messages: ParentDeliver, unsynchronised
-use satellite/models/bench: Transmit, InstallRing, ringId, pos, messageNumber, anyParent, inGroup, bytesTo, ParentBench
+use satellite/models/bench: Transmit, InstallRing, ringId, pos, messageNumber, inGroup, bytesTo, ParentBench
 
 scenario "a satellite receives the members and the traffic of its own groups" on ParentBench {
   settle for 100ms

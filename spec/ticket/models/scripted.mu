@@ -22,6 +22,7 @@ model ScriptedRegistry {
   }
   nodes others: 2 of Mutes
   world {
+    links datagram, delay 0s .. 0s
     clocks timed, tick 1s
   }
 }
@@ -43,6 +44,9 @@ stack ManualOnly = ManualTicket
 model ScriptedManual {
   nodes tested: 1 of ManualOnly { sites: nodes, retries: 2, reports: true }
   nodes others: 2 of Mutes
+  world {
+    links datagram
+  }
 }
 
 stack Assistants = Candidacy, Forwarder, TicketWriter, SiteSurvey, ConfigReplica

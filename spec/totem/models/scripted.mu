@@ -14,17 +14,26 @@ stack Mutes = Mute
 model ScriptedRepresentative {
   nodes tested: 1 of Membership { peers: nodes }
   nodes others: 2 of Mutes
+  world {
+    links datagram
+  }
 }
 
 model ScriptedMember {
   nodes first: 1 of Mutes
   nodes tested: 1 of Membership { peers: nodes }
   nodes last: 1 of Mutes
+  world {
+    links datagram
+  }
 }
 
 /// The scenario lets a ring form, and then takes the place of two members.
 model ScriptedRing {
   nodes 3 of Membership { peers: nodes, window: 10, maxMessages: 4, missCount: 2, seqnoUnchanged: 5, failToReceive: 4 }
+  world {
+    links datagram
+  }
 }
 
 stack Packing = Totempg

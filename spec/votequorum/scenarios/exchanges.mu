@@ -4,7 +4,7 @@ use totem/types: Deliver, Regular
 use totem/sync: Turn, SyncTurn, Activate
 use votequorum/messages: RingQuorum, VoteCount, GetQuorum, GetInfo, SetExpectedVotes, SetNodeVotes, CancelWaitForAll,
   Reload, ShutDown
-use votequorum/models/bench: Collect, Echo, FormRing, ringNumber, nodeInfo, deviceInfo, deviceWith, nodelist, OneOfThree
+use votequorum/models/bench: Collect, Echo, FormRing, ringNumber, nodeInfo, deviceInfo, nodelist, OneOfThree
 
 scenario "a ring is decided only when every member has reported" on OneOfThree {
   run GetQuorum at 1
