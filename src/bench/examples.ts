@@ -38,7 +38,6 @@ export function benchExamples(write: (line: string) => void): void {
   write(`\n${summary}`)
   if (only !== undefined) return
   writeFigures('examples', lines)
-  writeFigures('range', [summary], 'README.md')
 }
 
 function compare(name: string, twin: Twin, print: (line: string) => void): Ratios {

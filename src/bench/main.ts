@@ -17,6 +17,7 @@ import { benchDelivery } from './delivery.ts'
 import { benchExamples } from './examples.ts'
 import { benchExplorer } from './explorer.ts'
 import { median } from './figures.ts'
+import { benchLargeModels } from './large-models.ts'
 import { benchLogs } from './logs.ts'
 import { benchMpi } from './mpi.ts'
 import { benchPolicy } from './policy.ts'
@@ -37,6 +38,7 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   captures,
   'cluster-simulation': () => benchClusterSimulation(line),
   delivery: () => benchDelivery(line),
+  'large-models': async () => benchLargeModels(text => void process.stdout.write(`${text}\n`)),
   examples: async () => benchExamples(text => void process.stdout.write(`${text}\n`)),
   logs: () => benchLogs(line),
   mpi: () => benchMpi(text => void process.stdout.write(`${text}\n`)),

@@ -7,7 +7,7 @@ const lock: Twin = { promela: filterLock, extraStates: 0, options: ['-o2', '-o3'
 /** The larger examples, by the names of their models. */
 export const twins: Readonly<Record<string, Twin>> = {
   SimpleRegular: { promela: simpleRegular(8), extraStates: 0 },
-  EWD998: { promela: ewd998(), extraStates: 1 },
+  EWD998: { promela: ewd998(2), extraStates: 1 },
   FilterLock: lock,
   FastMutex: { promela: fastMutex(4), extraStates: 0 },
   LamportMutex: { promela: lamportMutex(3, 6), extraStates: 0 },
@@ -22,7 +22,7 @@ export const twins: Readonly<Record<string, Twin>> = {
 }
 
 /** A register's readable values follow from its writer's stage, but are stored, as in the example. */
-function simpleRegular(n: number): string {
+export function simpleRegular(n: number): string {
   const all = upTo(n)
   const invariant = all.map(p => `stage[${p}] != 3 || result[${p}]`).join(' || ')
   const actions = all.flatMap(p => [
@@ -36,7 +36,7 @@ function simpleRegular(n: number): string {
   return system(`byte stage[${n}], readable[${n}] = 1, result[${n}];`, actions, invariant)
 }
 
-function ewd998(): string {
+export function ewd998(maxBalance: number): string {
   const all = upTo(3)
   const variables = `bool begun, on[3], black[3] = true, tokenBlack = true;
 short balance[3], tokenSum;
@@ -48,7 +48,7 @@ byte pending[3], holder;`
   const actions = [
     ...upTo(8).map(bits => `!begun -> ${all.map(i => `on[${i}] = ${(bits >> i) & 1}`).join('; ')}; begun = true`),
     ...all.flatMap(i => [
-      ...others(all, i).map(j => `on[${i}] && balance[${i}] < 2 -> balance[${i}]++; pending[${j}]++`),
+      ...others(all, i).map(j => `on[${i}] && balance[${i}] < ${maxBalance} -> balance[${i}]++; pending[${j}]++`),
       `pending[${i}] > 0 -> pending[${i}]--; balance[${i}]--; on[${i}] = true; black[${i}] = true`,
       `on[${i}] -> on[${i}] = false`,
     ]),

@@ -7,8 +7,8 @@ export interface Timed {
   readonly cpuSeconds: number
 }
 
-/** Runs a command to its end; throws if it fails. Node cannot measure a child, so the shell does. */
-export function timed(command: readonly string[], cwd: string): Timed {
+/** Runs a command to its end; throws on an unexpected exit code. Node cannot measure a child, so the shell does. */
+export function timed(command: readonly string[], cwd: string, exitCodes: readonly (number | null)[] = [0]): Timed {
   const script = `TIMEFORMAT='cpu %U %S'; time "$@"`
   const { status, stdout, stderr } = spawnSync('bash', ['-c', script, 'bash', ...command], {
     cwd,
@@ -17,6 +17,7 @@ export function timed(command: readonly string[], cwd: string): Timed {
     maxBuffer: 2 ** 26,
   })
   const times = /cpu ([\d.]+) ([\d.]+)\n$/.exec(stderr)
-  if (status !== 0 || !times) throw new Error(`${command.join(' ')} failed: ${`${stderr}${stdout}`.slice(0, 800)}`)
+  if (!exitCodes.includes(status) || !times)
+    throw new Error(`${command.join(' ')} failed: ${`${stderr}${stdout}`.slice(0, 800)}`)
   return { stdout, stderr, cpuSeconds: Number(times[1]) + Number(times[2]) }
 }

@@ -17,7 +17,7 @@ const examples = path.join(packageRoot(), 'conformance', 'examples')
 const training: readonly (readonly string[])[] = [
   [path.join(examples, 'three-nodes.conf')],
   [path.join(examples, 'algorithms', 'alternating-bit.mu')],
-  [path.join(examples, 'algorithms', 'filter-lock.mu'), '--max-states', '2000'],
+  [path.join(examples, 'algorithms', 'filter-lock.mu'), '--max-states', '20000'],
   [path.join(examples, 'algorithms', 'sliding-window.mu'), '--max-states', '2000'],
   [path.join(examples, 'algorithms', 'chandra-toueg.mu'), '--max-states', '2000'],
 ]

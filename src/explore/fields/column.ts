@@ -84,6 +84,11 @@ export class Column {
     this.size = new Lookup(slot, id => (this.at(id) as List<Value>).size)
   }
 
+  /** The number of values so far. */
+  get count(): number {
+    return this.#values.all.length
+  }
+
   id(value: Value | undefined): number {
     return this.#values.id(value)
   }

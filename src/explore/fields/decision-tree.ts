@@ -20,6 +20,12 @@ const root = nodeWords
 /** The children for answers from this value on are stored in a hash table. */
 const maxFanOut = 32
 
+/** The path of a state through a tree. */
+export interface Branch<R> {
+  readonly queries: readonly Lookup[]
+  readonly result: R
+}
+
 /**
  * Caches a deterministic function of a state as a decision tree over the queries that it makes. In two states that have given the same
  * answers so far, the function makes the same next query, or returns the same result.
@@ -29,6 +35,8 @@ export class DecisionTree<R> {
   size = 0
   /** The number of cache misses. */
   runs = 0
+  /** The number of cache hits since the tree was cleared, including those of its compiled form. */
+  hits = 0
   readonly #tracer: Tracer
   readonly #run: (kept: boolean) => R
   readonly #queries: Lookup[] = []
@@ -37,7 +45,6 @@ export class DecisionTree<R> {
   #used = root
   #sparse: PairTable | undefined
   #caching = true
-  #hits = 0
 
   /** `run` reads the tracer's state. Its argument says whether the result will be cached. */
   constructor(tracer: Tracer, run: (kept: boolean) => R) {
@@ -58,25 +65,45 @@ export class DecisionTree<R> {
       const index = words[at + payload] as number
       if (querySlot < 0) {
         if (querySlot === blank) break
-        this.#hits++
+        this.hits++
         return this.#results[index] as R
       }
       const id = vector[querySlot] as number
-      const answer = index === direct ? id : (this.#queries[index] as Lookup).of(id)
-      if (answer < (words[at + fanOut] as number)) at = words[(words[at + children] as number) + answer] as number
-      else at = this.#sparse === undefined ? 0 : this.#sparse.get(at, answer)
+      at = this.#knownChild(at, index === direct ? id : (this.#queries[index] as Lookup).of(id))
     }
     return this.#learn(vector)
   }
 
+  /** Returns the path of a state, if it is cached. */
+  branch(vector: Int32Array): Branch<R> | undefined {
+    const words = this.#words
+    const queries: Lookup[] = []
+    for (let at = root; at > 0 && words[at + slot] !== blank; ) {
+      const querySlot = words[at + slot] as number
+      const index = words[at + payload] as number
+      if (querySlot === leaf) return { queries, result: this.#results[index] as R }
+      const query = (index === direct ? this.#tracer.columns[querySlot]?.whole : this.#queries[index]) as Lookup
+      queries.push(query)
+      at = this.#knownChild(at, query.of(vector[querySlot] as number))
+    }
+    return undefined
+  }
+
+  /** Returns the child for an answer, or a number below 1. */
+  #knownChild(at: number, answer: number): number {
+    const words = this.#words
+    if (answer < (words[at + fanOut] as number)) return words[(words[at + children] as number) + answer] as number
+    return this.#sparse === undefined ? 0 : this.#sparse.get(at, answer)
+  }
+
   /** Clears the tree. Unless it had more hits than misses, it caches nothing from now on. */
   forget(): void {
-    this.#caching = this.#hits > this.#results.length
+    this.#caching = this.hits > this.#results.length
     this.#results = []
     this.#words = new Int32Array(64)
     this.#used = root
     this.#sparse = undefined
-    this.#hits = 0
+    this.hits = 0
     this.size = 0
     this.#newNode()
   }

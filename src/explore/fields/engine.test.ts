@@ -5,9 +5,12 @@ import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
 import { usually } from '../../testing/random.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'
+import { plainBacking } from '../packed/backing.ts'
+import { singleThreadTeam } from '../packed/team.ts'
+import { sequentialTeam } from '../packed/testing/sequential-team.ts'
 import { type Limits, noLimits, type Report } from '../results/report.ts'
 import { suitsFields } from '../search/engine.ts'
-import { defaultSearchOptions, explore } from '../search/search.ts'
+import { defaultSearchOptions, explore, type SearchOptions } from '../search/search.ts'
 import { PackedVectors } from '../tables/packed-vectors.ts'
 import { ballots, closedOf } from '../testing/closed-of.ts'
 
@@ -38,6 +41,7 @@ const statements = [
     'n := size(counts)',
   ],
   ...['table[i + j] := n', 'table := table - { i }', 'n := table[j]', 'table := owner', 'owner := table'],
+  ...['n := oneOf({ 0, 1 })', 'counts[i] := oneOf({ j, 2 })'],
 ]
 const conditions = [
   ...['sum(1.counts) < 4', 'not (1.flags[0] and 1.flags[1] and 1.n == 1)', 'size(1.notes) < 3', '1.counts[1.n] < 2'],
@@ -112,12 +116,13 @@ const models = fc
     }`,
   )
 
-function both(model: ClosedModel, limits: Limits, branches?: number): [Report, Report] {
+function both(model: ClosedModel, limits: Limits, options: Partial<SearchOptions> = { warm: 0 }): [Report, Report] {
+  return [search(model, limits, options), search(model, limits, { expand: 'reference' })]
+}
+
+function search(model: ClosedModel, limits: Limits, options: Partial<SearchOptions>): Report {
   const wanted = model.properties.map(one => one.name)
-  return [
-    explore(model, limits, () => {}, wanted, { ...defaultSearchOptions, ...(branches !== undefined && { branches }) }),
-    explore(model, limits, () => {}, wanted, { ...defaultSearchOptions, expand: 'reference' }),
-  ]
+  return explore(model, limits, () => {}, wanted, { ...defaultSearchOptions, ...options })
 }
 
 /** Omits what the engines count differently: steps that lead to initial states, and steps that only probe for a deadlock. */
@@ -133,11 +138,14 @@ function plain({ bytes: _, reducerRuns: _r, ...report }: Report, { initial, prop
 describe('a search field by field', () => {
   test('reports what the reference reports of random machines, even with a minimal cache', () => {
     fc.assert(
-      fc.property(models, fc.constantFrom(undefined, 0), (text, branches) => {
+      fc.property(models, fc.constantFrom({}, { branches: 0 }), fc.nat(2), (text, cache, variant) => {
         const model = closedOf(text)
         expect(suitsFields(model)).toBe(true)
-        const [fields, reference] = both(model, { ...noLimits, states: 300 }, branches)
+        const [fields, reference] = both(model, { ...noLimits, states: 300 }, cache)
         expect(plain(fields, model)).toEqual(plain(reference, model))
+        const kernels = [{}, { expand: 'javascript' }, { team: sequentialTeam(3, true) }][variant]
+        const compiled = search(model, { ...noLimits, states: 300 }, { ...cache, ...kernels, warm: 0 })
+        expect(plain(compiled, model)).toEqual(plain(reference, model))
       }),
       { numRuns: usually(12) },
     )
@@ -209,6 +217,77 @@ describe('a search field by field', () => {
       }`)
     // The reducer runs for five values of each of four items, and once for the start.
     expect(explore(counters)).toMatchObject({ distinct: 625, generated: 2001, depth: 17, reducerRuns: 21 })
+  })
+
+  describe('in kernels', () => {
+    // It has more than 32 actions, slots that outgrow their bits and their fan-out, queries and updates of a map, and choices.
+    const wide = (properties: string) =>
+      closedOf(`
+      signal Up(i: int, v: int)
+      signal Jump
+      signal Put(k: int, v: int)
+      machine Wide {
+        state {
+          at: list<int> = [0, 0]
+          far: int = 0
+          owner: map<int, int> = {}
+        }
+        on Up(i, v) {
+          when at[i] + 1 == v and v < 3 and (i == 0 or far != 5) else "not next"
+          at[i] := v
+        }
+        on Jump {
+          when size(owner) < 2 and far < 300 else "too late"
+          let step = oneOf({ 1, 5, 40 })
+          far := far + step
+        }
+        on Put(k, v) {
+          when far < 2 and k not in owner else "taken"
+          owner[k] := v
+        }
+      }
+      stack One = Wide
+      model Widening {
+        nodes 1 of One
+        world {
+          operator Up(i in 0 .. 1, v in 1 .. 18) at 1
+          operator Jump at 1
+          operator Put(k in 0 .. 4, v in 0 .. 1) at 1
+        }
+        ${properties}
+      }`)
+    const interpreted = { warm: Number.POSITIVE_INFINITY }
+
+    test.each([
+      ['within most: 1.far != 81 or 1.at[0] == 1\nsometimes full: size(1.owner) == 5', 'holds'],
+      ['always near: 1.far != 339 or exists a in 1.at: a < 2', 'violated'],
+      ['no deadlock unless 1.far < 339', 'violated'],
+    ])('reports what the interpreter reports, with any number of workers: %s', (properties, verdict) => {
+      const model = wide(properties)
+      const expected = search(model, noLimits, interpreted)
+      expect(expected.verdict).toBe(verdict)
+      for (const size of [1, 3]) {
+        const team = sequentialTeam(size)
+        let byKernel = 0
+        const run = (name, args, work) => {
+          const results = team.run(name, args, work)
+          if (name === 'expand') for (const [i, end] of results.entries()) byKernel += end - args[i][0]
+          return results
+        }
+        const found = search(model, noLimits, { warm: 0, team: { ...team, run } })
+        expect({ ...found, bytes: 0 }).toEqual({ ...expected, bytes: 0 })
+        expect(byKernel).toBeGreaterThan(found.distinct / 2)
+      }
+    })
+
+    test('goes on outside the heap, wherever that is full', () => {
+      const model = wide('within most: 1.far != 81\nalways near: 1.far != 339')
+      const expected = search(model, noLimits, interpreted)
+      for (const words of [2 ** 18, 2 ** 18 + 2000, 2 ** 18 + 40_000]) {
+        const found = search(model, noLimits, { warm: 0, team: singleThreadTeam(plainBacking(words)) })
+        expect({ ...found, bytes: 0, coverage: {} }).toEqual({ ...expected, bytes: 0, coverage: {} })
+      }
+    })
   })
 
   test('leaves models of several nodes to the cache of whole steps', () => {

@@ -19,6 +19,8 @@ export interface Run {
 /** Maps a field of a machine to slots of the state vector. Each method that takes a run records the queries that it depends on. */
 export interface Field {
   readonly columns: readonly Column[]
+  /** Estimates the number of values of each column. */
+  readonly sizes: () => number[]
   readonly valueIn: (vector: Int32Array) => Value
   readonly whole: (run: Run) => Value
   /** Returns the item of a list or map at a key, or whether a set contains it. */
@@ -48,6 +50,10 @@ class SingleField implements Field {
     this.#column = new Column(slot, kind)
     this.#kind = kind
     this.columns = [this.#column]
+  }
+
+  sizes(): number[] {
+    return [this.#column.count]
   }
 
   valueIn(vector: Int32Array): Value {
@@ -101,6 +107,12 @@ class SplitField implements Field {
     this.#items = this.columns.slice(0, -1)
     this.#head = this.columns[0] as Column
     this.#other = this.columns.at(-1) as Column
+  }
+
+  /** All items are likely to reach equally many values. */
+  sizes(): number[] {
+    const most = Math.max(...this.#items.map(column => column.count))
+    return [...this.#items.map(() => most), this.#other.count]
   }
 
   valueIn(vector: Int32Array): Value {

@@ -49,6 +49,11 @@ export class Tracer implements Run {
     })
   }
 
+  /** Estimates the number of values of each slot. */
+  sizes(): number[] {
+    return this.#fields.flatMap(one => one.field.sizes())
+  }
+
   vectorOf(state: NodeState): Int32Array {
     const writes: Write[] = []
     for (const { machine, name, field } of this.#fields) field.assign(fieldIn(state, machine, name), writes)

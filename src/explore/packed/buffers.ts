@@ -3,6 +3,13 @@ import { listAt, privateSlots, slot } from './heap.ts'
 import type { Layout } from './layout.ts'
 import { range, recordWords } from './macros.ts'
 
+/** The result of a round: the end of each buffer, the number of buffered successors and the number of all successors. */
+export interface Buffered {
+  readonly ends: readonly number[]
+  readonly stored: number
+  readonly generated: number
+}
+
 /** The buffers that hold successors until they are inserted into the visited set: one per worker, contiguous in the heap. */
 export class Buffers {
   /** The total capacity of the buffers, in successors. */
@@ -35,6 +42,25 @@ export class Buffers {
       heap.words[privateSlots(i).lists] = heap.words[lists] as number
       heap.words[privateSlots(i).marks] = heap.words[marks] as number
     }
+  }
+
+  clear({ words }: Heap, worker: number, workers: number): void {
+    const own = privateSlots(worker)
+    words[own.filled] = words[own.buffer] as number
+    words[own.skipped] = 0
+    for (let owner = 0; owner < workers; owner++) words[own.ends + owner] = listAt(words, worker, owner)
+  }
+
+  contents({ words }: Heap, layout: Layout, workers: number): Buffered {
+    let [stored, skipped] = [0, 0]
+    const ends: number[] = []
+    for (let i = 0; i < workers; i++) {
+      const own = privateSlots(i)
+      ends.push(words[own.filled] as number)
+      stored += ((words[own.filled] as number) - (words[own.buffer] as number)) / recordWords(layout)
+      skipped += words[own.skipped] as number
+    }
+    return { ends, stored, generated: skipped + stored }
   }
 
   /**

@@ -17,10 +17,20 @@ export class PairMap {
     words[words[this.slot] as number] = 255
   }
 
+  get size(): number {
+    const { words } = this.#heap
+    return words[(words[this.slot] as number) + 1] as number
+  }
+
   has(a: number, b: number): boolean {
+    return this.get(a, b) !== 0
+  }
+
+  /** Returns the value of a pair, or 0. */
+  get(a: number, b: number): number {
     const { words } = this.#heap
     const base = words[this.slot] as number
-    return words[slotOf(words, base, words[base] as number, a, b) + 2] !== 0
+    return words[slotOf(words, base, words[base] as number, a, b) + 2] as number
   }
 
   /** Sets the value of a pair that has none yet. */

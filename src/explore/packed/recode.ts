@@ -2,7 +2,7 @@ import type { Parts } from '../state/parts.ts'
 import type { Codec, Message } from './codec.ts'
 import { type Heap, slot } from './heap.ts'
 import { type Backend, linkKernel } from './kernels.ts'
-import type { PackedField } from './layout.ts'
+import type { Layout, PackedField } from './layout.ts'
 import { logWords, range } from './macros.ts'
 
 /** Returns a function that converts the first `count` states of a heap's log from one layout to another. */
@@ -38,9 +38,14 @@ function recode(words: Int32Array, base: number, count: number, old: Codec, to: 
  */
 function recodeText(old: Codec, to: Codec): string | undefined {
   if ((old.layout.net === undefined) !== (to.layout.net === undefined)) return undefined
-  const [from, into] = [logWords(old.layout), logWords(to.layout)]
-  const terms = range(to.layout.words).map(k => [...(k === 0 ? ['1'] : []), ...fieldTerms(old, to, k)])
-  for (const { word, target, mask, by } of runs(old, to)) {
+  return recodeFieldsText(old.layout, to.layout, runs(old, to))
+}
+
+/** Generates `recode(count)` from the two layouts and the moves of message bits, if there are any. */
+export function recodeFieldsText(old: Layout, to: Layout, moves: ReturnType<typeof runs> = []): string {
+  const [from, into] = [logWords(old), logWords(to)]
+  const terms = range(to.words).map(k => [...(k === 0 ? ['1'] : []), ...fieldTerms(old, to, k)])
+  for (const { word, target, mask, by } of moves) {
     const bits = `(w${word} & ${mask})`
     terms[target]?.push(by === 0 ? bits : by > 0 ? `(${bits} << ${by})` : `(${bits} >>> ${-by})`)
   }
@@ -51,21 +56,21 @@ fn recode(count) {
   while (i < count) {
     let index = ${backwards ? 'count - 1 - i' : 'i'};
     let a = L + index * ${from}; let b = L + index * ${into};
-    ${range(old.layout.words)
+    ${range(old.words)
       .map(k => `let w${k} = H[a + ${k}];`)
       .join(' ')}
-    let parent = H[a + ${old.layout.words}];
+    let parent = H[a + ${old.words}];
     ${terms.map((one, k) => `H[b + ${k}] = ${one.length === 0 ? '0' : one.join(' | ')};`).join(' ')}
-    H[b + ${to.layout.words}] = parent;
+    H[b + ${to.words}] = parent;
     i = i + 1;
   }
   return 0;
 }`
 }
 
-function fieldTerms(old: Codec, to: Codec, word: number): string[] {
-  return to.layout.fields.flatMap((field, i) => {
-    const oldField = old.layout.fields[i] as PackedField
+function fieldTerms(old: Layout, to: Layout, word: number): string[] {
+  return to.fields.flatMap((field, i) => {
+    const oldField = old.fields[i] as PackedField
     if (field.word !== word || field.bits === 0 || oldField.bits === 0) return []
     return [`(((w${oldField.word} >>> ${oldField.shift}) & ${oldField.mask}) << ${field.shift})`]
   })

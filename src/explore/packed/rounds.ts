@@ -1,12 +1,12 @@
 import type { Outcome } from '../state/locals.ts'
 import type { Space } from '../world/space.ts'
-import type { Buffers } from './buffers.ts'
+import type { Buffered, Buffers } from './buffers.ts'
 import { denseBits } from './choose-layout.ts'
 import type { Codec } from './codec.ts'
 import { expandText } from './expand-text.ts'
 import { featuresOf } from './features.ts'
 import { type Heap, listAt, privateSlots } from './heap.ts'
-import { findText, maxNotes, noteWords, range, recentStates, recentWords, recordWords } from './macros.ts'
+import { findText, maxNotes, noteWords, range, recentStates, recentWords } from './macros.ts'
 import { type Regions, regionsOf } from './regions.ts'
 import { StepCache } from './step-cache.ts'
 import type { Team } from './team.ts'
@@ -30,13 +30,6 @@ export const round = { least: 1024, most: 16384 } as const
 /** Returns the size of the round that follows one of this size. */
 export function nextRound(size: number, missed: boolean): number {
   return missed ? Math.max(round.least, size / 4) : Math.min(round.most, size * 2)
-}
-
-/** The result of a round: the end of each buffer, the number of buffered successors and the number of all successors. */
-interface Round {
-  readonly ends: readonly number[]
-  readonly stored: number
-  readonly generated: number
 }
 
 /** Expands rounds of states in one layout on a team, and fills the misses of the step cache. */
@@ -69,7 +62,7 @@ export class Rounds {
   }
 
   /** Writes the successors of the states `from` to `to` to the buffers, in order, starting with the first worker's. */
-  run(from: number, to: number): Round & { readonly missed: boolean } {
+  run(from: number, to: number): Buffered & { readonly missed: boolean } {
     this.begin(from, to)
     let missed = false
     for (let notes = this.expand(); notes.length > 0; notes = this.expand()) {
@@ -122,17 +115,8 @@ export class Rounds {
   }
 
   /** The counts exclude steps without a successor, which `report` counts. */
-  result(): Round {
-    let [stored, skipped] = [0, 0]
-    const { words } = this.#heap
-    const ends: number[] = []
-    for (let i = 0; i < this.#team.size; i++) {
-      const own = privateSlots(i)
-      ends.push(words[own.filled] as number)
-      stored += ((words[own.filled] as number) - (words[own.buffer] as number)) / recordWords(this.#codec.layout)
-      skipped += words[own.skipped] as number
-    }
-    return { ends, stored, generated: skipped + stored }
+  result(): Buffered {
+    return this.#buffers.contents(this.#heap, this.#codec.layout, this.#team.size)
   }
 
   /** Returns the first notes of events to report. Each starts with the index of its state. */
@@ -173,11 +157,9 @@ export class Rounds {
   #reset(worker: number): void {
     const { words } = this.#heap
     const own = privateSlots(worker)
-    words[own.filled] = words[own.buffer] as number
     words[own.missing] = 0
     words[own.noted] = 0
-    words[own.skipped] = 0
-    for (let owner = 0; owner < this.#team.size; owner++) words[own.ends + owner] = listAt(words, worker, owner)
+    this.#buffers.clear(this.#heap, worker, this.#team.size)
   }
 
   /** Resets a worker to its first state with a miss, and returns that state. */

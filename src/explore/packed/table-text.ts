@@ -179,8 +179,16 @@ fn append(count, to) {
     return `
 fn rebuild(from, to) {
   ${this.#head()}
-  let count = from; let end = L + from * ${this.#log}; let own = 0;
+  let count = from; let end = L + from * ${this.#log}; let own = 0; let fetched = from; let sum = 0;
   while (count < to) {
+    if (count == fetched) {
+      while (fetched < to && fetched < count + ${prefetchCount}) {
+        let ahead = L + fetched * ${this.#log}; fetched = fetched + 1;
+        ${hashText(k => `H[ahead + ${k}]`, this.#layout.words)}
+        ${several ? `h = h & -zero(${ownerText('h', this.#owners)} ^ worker);` : ''}
+        sum = sum ^ H[T + ((h >>> 4) * factor >>> shift) * ${this.#bucket.words}];
+      }
+    }
     ${this.#load('end')} ${hashText(k => `v${k}`, this.#layout.words)}
     if (${several ? `${ownerText('h', this.#owners)} == worker` : '1'}) {
       ${this.#bucketAt()}
@@ -191,6 +199,7 @@ fn rebuild(from, to) {
     end = end + ${this.#log}; count = count + 1;
   }
   H[${slot.owned}${several ? ' + worker' : ''}] = own;
+  H[${several ? `me + ${privateOffset.sink}` : privateSlots(0).sink}] = sum;
   return 0;
 }`
   }

@@ -1,9 +1,12 @@
-import { type Heap, slot } from './heap.ts'
+import { type Heap, privateSlots, sharesOf, slot } from './heap.ts'
 import type { Layout } from './layout.ts'
-import { logWords } from './macros.ts'
+import { logWords, range } from './macros.ts'
 import { bucketOf, isInline } from './table-text.ts'
+import type { Team } from './team.ts'
 
 const maxLoad = 0.75
+/** Growing inserts every state again, so a full table doubles. This limit on the spare room, in states, saves a large search's memory. */
+const maxSpare = 1 << 23
 
 /** Manages the capacity of the visited set: the log, and the hash table with one partition per owner. */
 export class Table {
@@ -46,19 +49,43 @@ export class Table {
     const part = Math.max(...shares.map((share, i) => owned(i) + share))
     const log = (this.#count + more) * logWords(this.#layout)
     if (log > this.#heap.logWords) this.#heap.reserveLog(log)
-    if (part > limit) this.#resize(this.#count + more, part)
+    if (part > limit) this.#resize(this.#count + more, part, Math.min(this.#count, maxSpare))
+  }
+
+  /** Stores the new states among the buffered `records`. `ends` holds the end address of each buffer's contents. */
+  insert(run: Team['run'], records: number, ends: readonly number[]): void {
+    const owners = range(this.#owners)
+    this.ensureCapacity(records, this.#owners === 1 ? [records] : sharesOf(this.#heap.words, this.#owners))
+    const { words } = this.#heap
+    if (this.#owners === 1) {
+      run('insert', [[words[privateSlots(0).buffer] as number, ends[0] as number]], records)
+      return
+    }
+    run(
+      'insert',
+      owners.map(() => []),
+      records,
+    )
+    let to = this.#count
+    const ranges = owners.map(worker => {
+      const from = to
+      for (const owner of owners) to += words[privateSlots(owner).added + worker] as number
+      return [from, to]
+    })
+    run('append', ranges, records)
+    words[slot.count] = to
   }
 
   get #count(): number {
     return this.#heap.words[slot.count] as number
   }
 
-  #resize(states: number, minimum = 0): void {
+  #resize(states: number, minimum = 0, spare = 0): void {
     const bucket = bucketOf(this.#layout)
     const owners = this.#owners
     // Partitions are not exactly even: with a million states they differ by about a thousandth.
     const part = owners === 1 ? states : Math.max(minimum, (states / owners) * 1.004)
-    const { factor, shift, capacity } = sizeFor(part / bucket.cells / maxLoad)
+    const { factor, shift, capacity } = sizeFor((part + spare / owners) / bucket.cells / maxLoad)
     this.#heap.expect(capacity * bucket.words * owners + states * logWords(this.#layout))
     this.#heap.resetTable(capacity * bucket.words * owners)
     const { words } = this.#heap

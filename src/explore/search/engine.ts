@@ -75,10 +75,10 @@ export interface EngineContext {
 
 /** Creates the engine for a search. With `byField`, `Space.begin` must have succeeded. */
 export function selectEngine({ space, checked, listener }: EngineContext, options: EngineChoice): LocalEngine {
-  const { reduce, byField, expand, branches } = options
+  const { reduce, byField, expand } = options
   if (reduce) return new TupleEngine(space, checked, reduce, listener)
   if (byField && expand !== 'reference' && suitsFields(space.model))
-    return new FieldEngine(space, checked, listener, branches)
+    return new FieldEngine(space, checked, listener, { ...options, expand })
   // Kernels cannot expand a root, so `Space` must expand the first state.
   const warm = Math.max(options.warm, space.parts.mayHaveRoot ? 2 : 0)
   const newRecorder = space.model.properties.some(isLive) ? () => new GraphRecorder(space) : undefined

@@ -276,13 +276,16 @@ function compileQuantified(expr: TExpr & { kind: 'quantified' }, scope: Scope): 
   const test = expr.ranges.reduceRight<Compiled>((inner, range) => {
     const source = compile(range.source, scope)
     const bind = compileBinding(range.slots, scope)
-    const holds = (frame: Frame) => (item: unknown) => {
-      bind(frame, item)
-      return inner(frame) === true
+    return frame => {
+      const value = source(frame)
+      // A list is read item by item, so that the model checker sees which items the result depends on.
+      const items = value instanceof List ? value : new List(itemsOf(value, range.slots))
+      for (let i = 0, { size } = items; i < size; i++) {
+        bind(frame, items.at(i))
+        if ((inner(frame) === true) !== all) return !all
+      }
+      return all
     }
-    return all
-      ? frame => itemsOf(source(frame), range.slots).every(holds(frame))
-      : frame => itemsOf(source(frame), range.slots).some(holds(frame))
   }, body)
   return expr.quantifier === 'no' ? frame => test(frame) !== true : test
 }
