@@ -1,10 +1,10 @@
 import { twins } from '../../conformance/suites/spin/examples.ts'
 import { missingForSpin, type SpinRun, verifier } from '../../conformance/suites/spin/spin.ts'
 import type { Twin } from '../../conformance/suites/spin/twin.ts'
-import { median, rounds, writeFigures } from './figures.ts'
+import { median, rounds } from './figures.ts'
 import { measuredCheck } from './measured-check.ts'
 
-/** A regular expression that selects models by name. A partial table is printed, but not written to the manual. */
+/** A regular expression that selects models by name. */
 const only = process.env.MUSTER_BENCH
 
 /** Muster's CPU time over that of SPIN with its compilation, and over that of SPIN's search alone. */
@@ -20,24 +20,17 @@ interface Ratios {
 export function benchExamples(write: (line: string) => void): void {
   const missing = missingForSpin()
   if (missing) throw new Error(missing)
-  const lines: string[] = []
-  const print = (line: string): void => {
-    write(line)
-    lines.push(line)
-  }
-  print(
+  write(
     '| model | distinct | Muster, CPU s | SPIN, compilation + search | ratio | ratio to the search alone | bytes per state | SPIN, bytes |',
   )
-  print('|---|---|---|---|---|---|---|---|')
+  write('|---|---|---|---|---|---|---|---|')
   const all = Object.entries(twins)
     .filter(([name]) => new RegExp(only ?? '').test(name))
-    .map(([name, twin]) => compare(name, twin, print))
+    .map(([name, twin]) => compare(name, twin, write))
   const range = (ratios: readonly number[]) => `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`
   const [whole, search] = [range(all.map(one => one.whole)), range(all.map(one => one.search))]
   const summary = `Muster's CPU time over SPIN's: ${whole} with its compilation, ${search} without.`
   write(`\n${summary}`)
-  if (only !== undefined) return
-  writeFigures('examples', lines)
 }
 
 function compare(name: string, twin: Twin, print: (line: string) => void): Ratios {

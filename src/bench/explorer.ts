@@ -3,7 +3,7 @@ import path from 'node:path'
 import { missingForSpin, type SpinRun, type Verifier, verifier } from '../../conformance/suites/spin/spin.ts'
 import { references } from '../../conformance/suites/spin/suite.ts'
 import { loadSpecs, modelsOf, packageRoot } from '../specs/load.ts'
-import { median, writeFigures } from './figures.ts'
+import { median } from './figures.ts'
 
 /** Each figure is the median of this many runs, in which the engines alternate. */
 const runs = 5
@@ -27,12 +27,13 @@ interface SearchResult {
 }
 
 /**
- * Compares the explorer with SPIN, measures it on the protocol models, and writes the tables into benchmarks.md. Each run has its own
+ * Compares the explorer with SPIN, and measures it on the protocol models. Each run has its own
  * process, and reports the CPU time of the search alone, over all threads.
  */
 export async function benchExplorer(write: (line: string) => void): Promise<void> {
-  const tables = [...compareWithSpin(write), '', ...(await measureProtocols(write))]
-  writeFigures('explorer', tables)
+  compareWithSpin(write)
+  write('')
+  await measureProtocols(write)
 }
 
 const engines: readonly (readonly [string, readonly string[]])[] = [
@@ -46,17 +47,11 @@ const spins: readonly (readonly [string, readonly string[]])[] = [
   ['SPIN, gcc -O2 -DSAFETY -DNOREDUCE', ['-DSAFETY', '-DNOREDUCE']],
 ]
 
-function compareWithSpin(write: (line: string) => void): string[] {
+function compareWithSpin(write: (line: string) => void): void {
   const missing = missingForSpin()
   if (missing) write(`without SPIN: ${missing}`)
-  const table = [
-    '| model | by | distinct | generated | CPU s | bytes per state | times SPIN |',
-    '|---|---|---|---|---|---|---|',
-  ]
-  const addRow = (line: string) => {
-    write(line)
-    table.push(line)
-  }
+  write('| model | by | distinct | generated | CPU s | bytes per state | times SPIN |')
+  write('|---|---|---|---|---|---|---|')
   for (const name of compared) {
     const by = name === large ? spins.slice(1) : spins
     const pans = missing ? [] : by.map(([by, flags]) => [by, verifier(references[name] as string, flags)] as const)
@@ -72,7 +67,7 @@ function compareWithSpin(write: (line: string) => void): string[] {
     for (const [by, found] of ours) {
       const [first] = found as [SearchResult, ...SearchResult[]]
       const seconds = median(found.map(one => one.cpuSeconds))
-      addRow(
+      write(
         row(
           name,
           by,
@@ -87,10 +82,9 @@ function compareWithSpin(write: (line: string) => void): string[] {
     for (const [by, found] of theirs) {
       const [first] = found as [SpinRun, ...SpinRun[]]
       const seconds = median(found.map(one => one.cpuSeconds))
-      addRow(row(name, by, first.distinct, first.transitions, seconds, first.bytes, ((spin ?? 0) / seconds).toFixed(1)))
+      write(row(name, by, first.distinct, first.transitions, seconds, first.bytes, ((spin ?? 0) / seconds).toFixed(1)))
     }
   }
-  return table
 }
 
 function row(
@@ -105,13 +99,11 @@ function row(
   return `| \`${name}\` | ${by} | ${count(distinct)} | ${count(generated)} | ${seconds.toFixed(2)} | ${(bytes / distinct).toFixed(0)} | ${times} |`
 }
 
-async function measureProtocols(write: (line: string) => void): Promise<string[]> {
+async function measureProtocols(write: (line: string) => void): Promise<void> {
   const { program } = await loadSpecs()
   const known = program ? modelsOf(program) : new Map()
-  const table = [
-    '| model | distinct | CPU s | generated/s | distinct/s | steps cached | bytes per state |',
-    '|---|---|---|---|---|---|---|',
-  ]
+  write('| model | distinct | CPU s | generated/s | distinct/s | steps cached | bytes per state |')
+  write('|---|---|---|---|---|---|---|')
   for (const name of protocols.filter(one => known.has(one))) {
     const found = [...Array(runs)].map(() => check(name, []))
     const [first] = found as [SearchResult, ...SearchResult[]]
@@ -123,9 +115,7 @@ async function measureProtocols(write: (line: string) => void): Promise<string[]
     const bytes = first.distinct > 10_000 ? (first.bytes / first.distinct).toFixed(0) : ''
     const line = `| \`${name}\` | ${count(first.distinct)} | ${seconds.toFixed(2)} | ${rate(first.generated)} | ${rate(first.distinct)} | ${cached} | ${bytes} |`
     write(line)
-    table.push(line)
   }
-  return table
 }
 
 function check(model: string, flags: readonly string[]): SearchResult {

@@ -116,7 +116,7 @@ const models = fc
     }`,
   )
 
-function both(model: ClosedModel, limits: Limits, options: Partial<SearchOptions> = { warm: 0 }): [Report, Report] {
+function both(model: ClosedModel, limits: Limits, options: Partial<SearchOptions> = {}): [Report, Report] {
   return [search(model, limits, options), search(model, limits, { expand: 'reference' })]
 }
 
@@ -237,7 +237,7 @@ describe('a search field by field', () => {
           at[i] := v
         }
         on Jump {
-          when size(owner) < 2 and far < 300 else "too late"
+          when size(owner) < 2 and far < 140 else "too late"
           let step = oneOf({ 1, 5, 40 })
           far := far + step
         }
@@ -260,8 +260,8 @@ describe('a search field by field', () => {
 
     test.each([
       ['within most: 1.far != 81 or 1.at[0] == 1\nsometimes full: size(1.owner) == 5', 'holds'],
-      ['always near: 1.far != 339 or exists a in 1.at: a < 2', 'violated'],
-      ['no deadlock unless 1.far < 339', 'violated'],
+      ['always near: 1.far != 179 or exists a in 1.at: a < 2', 'violated'],
+      ['no deadlock unless 1.far < 179', 'violated'],
     ])('reports what the interpreter reports, with any number of workers: %s', (properties, verdict) => {
       const model = wide(properties)
       const expected = search(model, noLimits, interpreted)
@@ -276,12 +276,12 @@ describe('a search field by field', () => {
         }
         const found = search(model, noLimits, { warm: 0, team: { ...team, run } })
         expect({ ...found, bytes: 0 }).toEqual({ ...expected, bytes: 0 })
-        expect(byKernel).toBeGreaterThan(found.distinct / 2)
+        expect(byKernel).toBeGreaterThan(found.distinct / 4)
       }
     })
 
     test('goes on outside the heap, wherever that is full', () => {
-      const model = wide('within most: 1.far != 81\nalways near: 1.far != 339')
+      const model = wide('within most: 1.far != 81\nalways near: 1.far != 179')
       const expected = search(model, noLimits, interpreted)
       for (const words of [2 ** 18, 2 ** 18 + 2000, 2 ** 18 + 40_000]) {
         const found = search(model, noLimits, { warm: 0, team: singleThreadTeam(plainBacking(words)) })

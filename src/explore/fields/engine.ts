@@ -6,12 +6,13 @@
  *
  * Once a search is large enough, it runs in kernels, on the heap, the table and the workers of `../packed` (`compiled-rounds`,
  * `heap-vectors`). The trees are compiled branch by branch (`tree-compiler`, `forest`), and masks skip disabled actions (`guards`).
- * This file interprets only the states for which a kernel lacks a branch. Before that point, for the graph of a liveness check, and if
+ * This file interprets only the states for which a kernel lacks a branch. Before that point, in a check of liveness, and if
  * the heap is full, the states are kept in `PackedVectors`, and all are interpreted.
  */
 
 import type { NodeState } from '../../core/stack.ts'
 import type { Built, Explicit, Reader } from '../live/explicit.ts'
+import { isLive } from '../live/liveness.ts'
 import type { View } from '../model/closed.ts'
 import { backingFor } from '../packed/backing.ts'
 import type { EngineOptions } from '../packed/engine.ts'
@@ -58,7 +59,7 @@ export class FieldEngine {
   readonly #options: FieldOptions
   #store: PackedVectors | HeapVectors
   #compiled: CompiledRounds | undefined
-  #mayCompile = true
+  #mayCompile: boolean
   /** The runtime errors of the current round. */
   #breaches: { readonly parent: number; readonly breach: string }[] = []
   readonly #nodeLimit: number
@@ -75,6 +76,8 @@ export class FieldEngine {
   constructor(space: Space, properties: readonly CheckedProperty[], listener: SearchListener, options: FieldOptions) {
     this.#space = space
     this.#options = options
+    // The graph for liveness needs the index of each successor, which the kernels' table cannot tell.
+    this.#mayCompile = !space.model.properties.some(isLive)
     this.#listener = listener
     this.#nodeLimit = options.branches ?? defaultNodeLimit
     this.#locals = space.parts.locals[0] as Locals
@@ -88,7 +91,7 @@ export class FieldEngine {
       viewOf(space.parts, this.#template, () => tracer.state),
       { stuck: () => true },
     )
-    this.#properties = properties.map(({ judge: { property }, wanted }) => ({
+    this.#properties = properties.map(({ evaluator: { property }, wanted }) => ({
       tree: new DecisionTree(tracer, () => propertyValueOf(() => property.evaluate(this.#view))),
       wanted,
       readsStuck: property.reads.stuck === true,
@@ -125,8 +128,6 @@ export class FieldEngine {
   }
 
   graph(): Generator<Built, Explicit> {
-    // The kernels' table cannot tell the index of a state.
-    this.#leaveHeap()
     return graphOf(this, this.#space.parts)
   }
 
@@ -166,14 +167,14 @@ export class FieldEngine {
     return end
   }
 
-  judge(from: number, to: number): void {
+  check(from: number, to: number): void {
     this.#withinMemory(() => {
       if (this.#compiled) this.#compiled.check(from, to)
       else for (let index = from; index < to; index++) this.#check(index)
     })
   }
 
-  ruling(q: number, index: number): PropertyValue {
+  value(q: number, index: number): PropertyValue {
     return this.#evaluate(q, this.#store.read(index, this.#vector))
   }
 
@@ -215,10 +216,11 @@ export class FieldEngine {
     return this.#template.with(0, this.#locals.adopt({ up: true, leaves: false, state: this.#state(index), left: [] }))
   }
 
-  /** Moves the search into the kernels. They do not pay while it is small, or while its levels are so narrow that rounds are short. */
+  /** Moves the search into the kernels. They do not pay while it is small, its levels are narrow, or its steps rarely repeat. */
   #warmUp(width: number): void {
     const { warm, expand, team } = this.#options
     if (!this.#mayCompile || this.count < warm * warmFactor || width < warm) return
+    if (warm > 0 && this.reducerRuns > this.count) return
     this.#mayCompile = false
     const interpreter = {
       tracer: this.#tracer,
@@ -264,7 +266,7 @@ export class FieldEngine {
     const vector = this.#store.read(index, this.#vector)
     for (let q = 0; q < this.#properties.length; q++) {
       const { closed, wanted } = this.#properties[q] as CachedProperty
-      if (!closed && this.#evaluate(q, vector) !== wanted) this.#listener.judged(q, index)
+      if (!closed && this.#evaluate(q, vector) !== wanted) this.#listener.mismatched(q, index)
     }
   }
 

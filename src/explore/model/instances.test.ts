@@ -19,7 +19,7 @@ describe('a property that begins with a quantifier over nodes', () => {
   test('has the same value in every state as when it is evaluated whole', () => {
     const space = new Space(closedOf(ballots(3, world, properties)), () => {})
     space.begin()
-    const nothing = { stopped: () => {}, failed: () => {}, judged: () => {} }
+    const nothing = { stopped: () => {}, failed: () => {}, mismatched: () => {} }
     const engine = new PackedEngine(space, [], { expand: 'reference', expected: 0, warm: 0 }, nothing)
     engine.begin()
     for (let from = 0; from < engine.count && engine.count < 5000; ) from = engine.expand(from, engine.count)
@@ -28,10 +28,10 @@ describe('a property that begins with a quantifier over nodes', () => {
     for (const one of space.model.properties) {
       const whole: ClosedProperty = { ...one }
       delete (whole as { instances?: unknown }).instances
-      const [judge, plain] = [new PropertyEvaluator(one, space.parts), new PropertyEvaluator(whole, space.parts)]
+      const [evaluator, plain] = [new PropertyEvaluator(one, space.parts), new PropertyEvaluator(whole, space.parts)]
       const values = [...Array(engine.count).keys()].map(i => engine.tuple(i))
-      expect(values.map(state => judge.ruling(state))).toEqual(values.map(state => plain.ruling(state)))
-      expect(new Set(values.map(state => plain.ruling(state))).size, one.name).toBeGreaterThan(1)
+      expect(values.map(state => evaluator.value(state))).toEqual(values.map(state => plain.value(state)))
+      expect(new Set(values.map(state => plain.value(state))).size, one.name).toBeGreaterThan(1)
     }
   })
 
@@ -42,8 +42,8 @@ describe('a property that begins with a quantifier over nodes', () => {
     const [property] = space.model.properties as [ClosedProperty]
     const { instances: _, ...whole } = property
     const state = space.next.slice()
-    const told = new PropertyEvaluator(whole, space.parts).ruling(state)
+    const told = new PropertyEvaluator(whole, space.parts).value(state)
     expect(typeof told).toBe('string')
-    expect(new PropertyEvaluator(property, space.parts).ruling(state)).toBe(told)
+    expect(new PropertyEvaluator(property, space.parts).value(state)).toBe(told)
   })
 })

@@ -11,7 +11,7 @@ import type { Backing } from './heap.ts'
 import { singleThreadTeam } from './team.ts'
 import { sequentialTeam } from './testing/sequential-team.ts'
 
-const silent = { stopped: () => {}, failed: () => {}, judged: () => {} }
+const silent = { stopped: () => {}, failed: () => {}, mismatched: () => {} }
 const now: EngineOptions = { expand: 'webassembly', expected: 0, warm: 0 }
 
 /** Runs a full search and returns its state log. */

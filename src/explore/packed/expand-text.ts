@@ -2,7 +2,7 @@ import { budgetIndex } from '../state/parts.ts'
 import type { Features } from './features.ts'
 import { privateOffset, slot } from './heap.ts'
 import type { Layout } from './layout.ts'
-import { fieldText, flag, meText, missing, netWords, noEntry, notedText, range } from './macros.ts'
+import { fieldText, flag, meText, missing, netWords, noEntry, noteFnText, range } from './macros.ts'
 import type { Regions } from './regions.ts'
 import { rowOf } from './sleep.ts'
 import { SleepText } from './sleep-text.ts'
@@ -43,14 +43,14 @@ class ExpandText {
     const { nodes, links } = this.#features
     const own = privateOffset
     return `
-${notedText('missing', own.missing, this.#regions.missing[0] as number)}
-${notedText('note', own.noted, this.#regions.noted[0] as number)}
+${noteFnText('missing', own.missing, this.#regions.missing[0] as number)}
+${noteFnText('note', own.events, this.#regions.events[0] as number)}
 fn expand(parent, end) {
   ${meText}
   ${this.#regions.rows.length > 1 ? `let ends = me + ${own.ends};` : ''} let bn = H[me + ${own.filled}]; let stop = H[me + ${own.stop}]; let skipped = H[me + ${own.skipped}]; let complete = zero(H[me + ${own.missing}]);
   ${this.#bases()}
   while (parent < end && bn < stop) {
-    let start = bn; let skippedBefore = skipped; let notedBefore = H[me + ${own.noted}];
+    let start = bn; let skippedBefore = skipped; let eventsBefore = H[me + ${own.events}];
     let from = H[${slot.log}] + parent * ${words + 1};
     if (H[from + ${words}] >= 0) {
       ${range(words)
@@ -69,7 +69,7 @@ fn expand(parent, end) {
       if (complete != 0 && H[me + ${own.missing}] != 0) {
         complete = 0;
         let first = me + ${own.first};
-        H[first] = parent; H[first + 1] = start; H[first + 2] = skippedBefore; H[first + 3] = notedBefore;
+        H[first] = parent; H[first + 1] = start; H[first + 2] = skippedBefore; H[first + 3] = eventsBefore;
       }
     }
     parent = parent + 1;

@@ -41,8 +41,8 @@ interface PrivateSlots {
   readonly sink: number
   /** The numbers of cache misses and of events to report that the worker has recorded. */
   readonly missing: number
-  readonly noted: number
-  /** Four words: the first state with a cache miss, and the values of `filled`, `skipped` and `noted` before that state. */
+  readonly events: number
+  /** Four words: the first state with a cache miss, and the values of `filled`, `skipped` and `events` before that state. */
   readonly first: number
   /** The start of the worker's successor lists (`slot.listed` words per owner), and the end of each owner's list. */
   readonly lists: number
@@ -55,7 +55,7 @@ interface PrivateSlots {
 /** The offsets of the slots within a worker's block. */
 // biome-ignore format: a table of constants
 export const privateOffset: PrivateSlots = {
-  buffer: 0, filled: 1, stop: 2, skipped: 3, sink: 4, missing: 5, noted: 6, first: 7,
+  buffer: 0, filled: 1, stop: 2, skipped: 3, sink: 4, missing: 5, events: 6, first: 7,
   marks: 11, lists: 15, ends: 16, added: 24,
 }
 
@@ -73,8 +73,19 @@ export function listAt(words: Int32Array, worker: number, owner: number): number
 }
 
 /**
- * A linear memory with three zones: small regions, whose base addresses are stored in slots; the table of visited states; and the log,
- * which can grow freely at the end. When a zone grows, the later ones are moved up.
+ * The linear memory of a search, addressed in 32-bit words. When a zone grows, the later ones are moved up.
+ *
+ *     0        64            768             1024          H[slot.table]       H[slot.log]
+ *     ┌────────┬─────────────┬───────────────┬─────────────┬───────────────────┬────────────────────┐
+ *     │ header │ the address │ private slots │ regions:    │ hash table, with  │ log: all states in │
+ *     │ `slot` │ of each     │ of each       │ caches and  │ one partition for │ order of discovery │→
+ *     │        │ region      │ worker        │ buffers     │ each worker       │                    │
+ *     └────────┴─────────────┴───────────────┴─────────────┴───────────────────┴────────────────────┘
+ *
+ * A slot is a word at a fixed address. A region is an array that may move, so a kernel reads its item `i` as `H[H[region] + i]`.
+ * In a round, states pass from the log through `expand` into the buffers, and through `insert` into the table and the log:
+ *
+ *     in a buffer:  │ state │ hash │ parent │ sleep set │          in the log:  │ state │ parent + 1 │
  */
 export class Heap {
   readonly backing: Backing

@@ -133,7 +133,7 @@ export const noteWords = 4
  * Generates a function that appends a note of four words to a region of the worker. `count` is the offset of the private slot that
  * counts all notes, including dropped ones, and `region` is the slot of the first worker's region.
  */
-export function notedText(name: string, count: number, region: number): string {
+export function noteFnText(name: string, count: number, region: number): string {
   return `
 fn ${name}(a, b, c, d) {
   ${meText}

@@ -37,19 +37,19 @@ export class PropertyChecker {
   }
 
   /** After an overflow the range is checked again, so an open property may be reported twice for one state. */
-  judge(from: number, to: number): void {
+  check(from: number, to: number): void {
     if (!this.#current || this.#properties.length === 0 || from >= to) return
     try {
-      this.#current.kernel.judge?.(from, to)
+      this.#current.kernel.check?.(from, to)
     } catch (error) {
       if (!(error instanceof Overflow)) throw error
       this.layOut(this.#current.codec, this.#current.engine)
-      this.judge(from, to)
+      this.check(from, to)
     }
   }
 
-  ruling(q: number, index: number): PropertyValue {
-    return this.#current?.cache.ruling(q, index) as PropertyValue
+  value(q: number, index: number): PropertyValue {
+    return this.#current?.cache.value(q, index) as PropertyValue
   }
 
   close(q: number): void {

@@ -9,7 +9,7 @@ import type { FieldGroup, PropertyTable } from './property-text.ts'
 
 /** A property that the search checks in each state. A value other than `wanted` is reported. */
 export interface CheckedProperty {
-  readonly judge: PropertyEvaluator
+  readonly evaluator: PropertyEvaluator
   readonly wanted: boolean
   /** The property is a state constraint: a state that violates it is not expanded. */
   readonly bound: boolean
@@ -55,10 +55,13 @@ export class PropertyTables {
     this.#groups = groupByReads(properties)
     const keyFields: Map<number, { shift: number; bits: number }>[] = []
     this.tables = this.#groups.map((_, q) => {
-      const judge = this.#representative(q)
+      const evaluator = this.#representative(q)
       const own = new Map<number, { shift: number; bits: number }>()
       const used = [0, 0]
-      const widths = this.#reads(judge).map(at => ({ at, seen: Math.max(2, this.#countProjections(judge, at)) }))
+      const widths = this.#reads(evaluator).map(at => ({
+        at,
+        seen: Math.max(2, this.#countProjections(evaluator, at)),
+      }))
       // Leave space for twice as many projections, unless that alone would require hashing.
       const sum = (headroom: number) => widths.reduce((all, { seen }) => all + bitsFor(headroom * seen), 0)
       const headroom = sum(2) > tableBits && sum(1) <= tableBits ? 1 : 2
@@ -73,7 +76,7 @@ export class PropertyTables {
       keyFields.push(own)
       const hashed = (used[0] as number) > tableBits || (used[1] as number) > 0
       const region = heap.region(`values of properties ${q}`)
-      const slow = (used[1] as number) > keyBits || readsMore(judge)
+      const slow = (used[1] as number) > keyBits || readsMore(evaluator)
       const fieldGroups = groupAdjacent(codec.layout, parts).map(({ parts, key }) => {
         const region = heap.region(`what properties ${q} see of ${parts}`)
         return { parts, key, region }
@@ -95,16 +98,17 @@ export class PropertyTables {
 
   get imports(): Record<string, (...args: number[]) => number> {
     return {
-      fillSeen: (group, i, value) => this.#fillProjection(group as number, i as number, value as number),
-      askAgain: (group, index) => this.#values(group as number, judge => judge.ruling(this.#stateAt(index as number))),
-      fillRuling: (group, index, a, b) => this.#fillValues(group as number, index as number, a as number, b as number),
+      fillProjection: (group, i, value) => this.#fillProjection(group as number, i as number, value as number),
+      evaluate: (group, index) =>
+        this.#values(group as number, evaluator => evaluator.value(this.#stateAt(index as number))),
+      fillValue: (group, index, a, b) => this.#fillValues(group as number, index as number, a as number, b as number),
       note: (group, bits) => this.#note(group as number, bits as number),
-      told: index => this.#report(index as number),
+      report: index => this.#report(index as number),
     }
   }
 
-  ruling(q: number, index: number): PropertyValue {
-    return (this.#properties[q] as CheckedProperty).judge.ruling(this.#stateAt(index))
+  value(q: number, index: number): PropertyValue {
+    return (this.#properties[q] as CheckedProperty).evaluator.value(this.#stateAt(index))
   }
 
   #stateAt(index: number): Int32Array {
@@ -116,35 +120,35 @@ export class PropertyTables {
   /** Returns the first property of a table. All of its properties have the same projections. */
   #representative(group: number): PropertyEvaluator {
     const [first] = this.#groups[group] as readonly [number, ...number[]]
-    return (this.#properties[first] as CheckedProperty).judge
+    return (this.#properties[first] as CheckedProperty).evaluator
   }
 
   /** Returns the tuple positions of the parts that a property reads. */
-  #reads(judge: PropertyEvaluator): number[] {
+  #reads(evaluator: PropertyEvaluator): number[] {
     const { n, monitorAt, surroundingsAt, locals } = this.#parts
-    const { fields, up, monitors, network } = judge.property.reads
+    const { fields, up, monitors, network } = evaluator.property.reads
     const nodes = locals.flatMap((one, i) =>
       up || fields.some(field => one.node.stack.machines.some(machine => machine.name === field.machine)) ? [i] : [],
     )
     return [...nodes.filter(i => i < n), ...(monitors ? [monitorAt] : []), ...(network ? [surroundingsAt] : [])]
   }
 
-  #project(judge: PropertyEvaluator, at: number, value: number): number {
+  #project(evaluator: PropertyEvaluator, at: number, value: number): number {
     const { n, monitorAt, world } = this.#parts
-    if (at < n) return judge.projection(at, value)
+    if (at < n) return evaluator.projection(at, value)
     return at === monitorAt ? value : (world.shapes[value] as number)
   }
 
   /** Counts the distinct projections of a part so far. */
-  #countProjections(judge: PropertyEvaluator, at: number): number {
+  #countProjections(evaluator: PropertyEvaluator, at: number): number {
     const { n, monitorAt, world, monitors, locals, rounds } = this.#parts
     if (at === monitorAt) return monitors.size
     if (at >= n) return Math.max(0, ...world.shapes) + 1
     // In a round of a world of views, a node passes through many local states that no global state contains.
-    if (rounds) return 2 * judge.sights(at)
+    if (rounds) return 2 * evaluator.sights(at)
     let count = 0
     for (let local = 0; local < (locals[at]?.states.size ?? 0); local++)
-      count = Math.max(count, judge.projection(at, local) + 1)
+      count = Math.max(count, evaluator.projection(at, local) + 1)
     return count
   }
 
@@ -174,28 +178,28 @@ export class PropertyTables {
 
   /** Returns the projection of a part, shifted to its position in the key. */
   #keyPart(group: number, at: number, value: number): number {
-    const judge = this.#representative(group)
+    const evaluator = this.#representative(group)
     const field = this.#keyFields[group]?.get(at)
     if (!field) throw new Error('a property sees what it does not read')
-    const seen = this.#project(judge, at, value)
-    if (seen >= 2 ** field.bits) throw new Overflow(`what ${judge.property.name} sees`)
+    const seen = this.#project(evaluator, at, value)
+    if (seen >= 2 ** field.bits) throw new Overflow(`what ${evaluator.property.name} sees`)
     return seen << field.shift
   }
 
   /** Returns a bit for each open property of a table that does not have its wanted value. Bit 0 is always set. */
-  #values(group: number, ask: (judge: PropertyEvaluator) => PropertyValue): number {
+  #values(group: number, ask: (evaluator: PropertyEvaluator) => PropertyValue): number {
     const open = this.#heap.words[this.tables[group]?.open as number] as number
     let values = 1
     for (const [position, q] of (this.#groups[group] as readonly number[]).entries()) {
-      const { judge, wanted } = this.#properties[q] as CheckedProperty
-      if ((open & bitOf(position)) !== 0 && ask(judge) !== wanted) values |= bitOf(position)
+      const { evaluator, wanted } = this.#properties[q] as CheckedProperty
+      if ((open & bitOf(position)) !== 0 && ask(evaluator) !== wanted) values |= bitOf(position)
     }
     return values
   }
 
   #fillValues(group: number, index: number, a: number, b: number): number {
     const state = this.#stateAt(index)
-    const values = this.#values(group, judge => judge.evaluate(state))
+    const values = this.#values(group, evaluator => evaluator.evaluate(state))
     const hashed = this.#hashed[group]
     if (hashed) hashed.set(a, b, values)
     else {
@@ -232,9 +236,15 @@ function bitOf(position: number): number {
 /** Groups the numbers of the properties that read the same variables. */
 function groupByReads(properties: readonly CheckedProperty[]): number[][] {
   const groups = new Map<string, number[][]>()
-  for (const [q, { judge }] of properties.entries()) {
-    const { fields, up, network, monitors } = judge.property.reads
-    const reads = JSON.stringify([fields.map(one => [one.machine, one.name]), up, network, monitors, readsMore(judge)])
+  for (const [q, { evaluator }] of properties.entries()) {
+    const { fields, up, network, monitors } = evaluator.property.reads
+    const reads = JSON.stringify([
+      fields.map(one => [one.machine, one.name]),
+      up,
+      network,
+      monitors,
+      readsMore(evaluator),
+    ])
     const known = groups.get(reads) ?? []
     const last = known.at(-1)
     if (last && last.length < maxPerTable) last.push(q)

@@ -24,14 +24,14 @@ export interface PropertyTable {
 }
 
 /**
- * Generates `judge(from, to)`, which checks the properties in a range of the log. For a state with properties to report, it calls
- * `note` for each table concerned and then `told`.
+ * Generates `check(from, to)`, which checks the properties in a range of the log. For a state with properties to report, it calls
+ * `note` for each table concerned and then `report`.
  */
 export function propertyText(layout: Layout, tables: readonly PropertyTable[]): string {
   const parts = tables.flatMap(table => table.fieldGroups.flatMap(one => one.parts))
   const words = range(layout.words).filter(k => parts.some(at => layout.fields[at]?.word === k))
   return `
-fn judge(from, to) {
+fn check(from, to) {
   while (from < to) {
     let o = H[${slot.log}] + from * ${logWords(layout)};
     ${words.map(k => `let w${k} = H[o + ${k}];`).join(' ')}
@@ -39,7 +39,7 @@ fn judge(from, to) {
     ${tables.map((table, group) => lookupText(layout, table, group)).join('\n')}
     if ((${tables.map((_, group) => `t${group}`).join(' | ') || '0'}) != 0) {
       ${tables.map((_, group) => `if (t${group} != 0) { note(${group}, t${group}); }`).join(' ')}
-      told(from);
+      report(from);
     }
     from = from + 1;
   }
@@ -49,7 +49,7 @@ fn judge(from, to) {
 
 function lookupText(layout: Layout, table: PropertyTable, group: number): string {
   if (table.slow)
-    return `let open${group} = H[${table.open}]; if (open${group} != 0) { t${group} = askAgain(${group}, from) & open${group}; }`
+    return `let open${group} = H[${table.open}]; if (open${group} != 0) { t${group} = evaluate(${group}, from) & open${group}; }`
   const sum = (key: 0 | 1) => {
     const fieldGroups = table.fieldGroups.flatMap((one, i) => (one.key === key ? [`p${i}`] : []))
     return fieldGroups.length === 0 ? '0' : fieldGroups.join(' + ')
@@ -57,7 +57,7 @@ function lookupText(layout: Layout, table: PropertyTable, group: number): string
   const seen = table.fieldGroups.map(
     ({ parts, region }, i) => `
       let f${i} = ${fieldsText(layout, parts, 'w')};
-      let p${i} = H[H[${region}] + f${i}]; if (p${i} < 0) { p${i} = fillSeen(${group}, ${i}, f${i}); }`,
+      let p${i} = H[H[${region}] + f${i}]; if (p${i} < 0) { p${i} = fillProjection(${group}, ${i}, f${i}); }`,
   )
   return `
     let open${group} = H[${table.open}];
@@ -65,7 +65,7 @@ function lookupText(layout: Layout, table: PropertyTable, group: number): string
       ${seen.join(' ')}
       let a = ${sum(0)}; let b = ${sum(1)};
       let v = ${table.hashed ? `find(${table.region}, a, b)` : `H[H[${table.region}] + a]`};
-      if (v == 0) { v = fillRuling(${group}, from, a, b); }
+      if (v == 0) { v = fillValue(${group}, from, a, b); }
       t${group} = v & open${group};
     }`
 }

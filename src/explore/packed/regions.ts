@@ -1,7 +1,15 @@
 import { budgetIndex, type Parts } from '../state/parts.ts'
 import type { Heap } from './heap.ts'
 
-/** The slots of the heap regions that the `expand` kernel reads, and the other constants on which its text depends. */
+/**
+ * The slots of the heap regions that the `expand` kernel reads, and the other constants on which its text depends. `Heap` has a diagram.
+ *
+ * Most regions cache a function of interned ids. There, 0 means "not computed yet", which is why results are stored with an offset.
+ * - The surroundings are the environment's part of a state: the remaining fault budgets, the partitions, the cuts and the pauses.
+ * - A shape is a connectivity relation between the nodes. Many surroundings have the same shape.
+ * - An entry is one cached step of a node. A list is a count followed by its items.
+ * - A parcel is all that one step sends to one node.
+ */
 export interface Regions {
   readonly surroundingsAt: number
   readonly monitorAt: number
@@ -9,24 +17,24 @@ export interface Regions {
   /** Per worker, in consecutive slots: the cache of recent successors, the notes of cache misses, and the events to report. */
   readonly recent: readonly number[]
   readonly missing: readonly number[]
-  readonly noted: readonly number[]
+  readonly events: readonly number[]
   /** The entries and the lists. Offset 0 is unused in both. */
   readonly entries: number
   readonly lists: number
-  /** Per surroundings and budget, the surroundings after spending + 2. The value 1 means that the budget is exhausted. */
+  /** Maps surroundings and a budget to 1 if that budget is exhausted, or else to the id + 2 of the surroundings with one fault less. */
   readonly spend: number
   /** The number of budgets, and which of them are unlimited. */
   readonly budgets: number
   readonly unlimited: readonly boolean[]
   /** Whether a finite budget can disable an action. */
   readonly hasBudgets: boolean
-  /** Per surroundings, the id of the network shape + 1. */
+  /** Maps surroundings to the id + 1 of their shape. */
   readonly shapes: number
   /** Per shape: masks of deliverable and, per sender, sendable messages; without message bits, 0 or 1 per sender and receiver. */
   readonly reach: number
-  /** Per surroundings, the bit set of paused nodes + 1. */
+  /** Maps surroundings to the bit set of their paused nodes, + 1. */
   readonly paused: number
-  /** Per surroundings, the list of surroundings that network faults and pauses lead to. */
+  /** Maps surroundings to the list of those that one network fault or pause leads to. */
   readonly changes: number
   /** Per node, the entry for each local state and delivered input, as a dense table or hashed. */
   readonly memo: readonly number[]
@@ -69,7 +77,7 @@ export function regionsOf(parts: Parts, heap: Heap, denseBits: readonly number[]
     inboxAt: parts.inboxAt,
     recent: perWorker('recent'),
     missing: perWorker('missing'),
-    noted: perWorker('noted'),
+    events: perWorker('events'),
     entries: one('entries'),
     lists: one('lists'),
     spend: one('spend'),
@@ -80,10 +88,10 @@ export function regionsOf(parts: Parts, heap: Heap, denseBits: readonly number[]
     rows: perWorker('rows'),
     destinations: one('destinations'),
     inboxMask: one('masks of nodes'),
-    monitorSteps: one('hears'),
+    monitorSteps: one('monitor steps'),
     senders: one('senders'),
     memo: perNode('memo'),
-    noOp: perNode('pointless'),
+    noOp: perNode('no-ops'),
     own: perNode('own'),
     up: perNode('up'),
     sends: perNode('sends'),

@@ -18,7 +18,7 @@ export interface SearchListener {
   /** An assertion of a monitor failed in a step from `parent`. */
   readonly failed: (parent: number, property: string, text: string) => void
   /** A property does not have its wanted value in a state. */
-  readonly judged: (property: number, index: number) => void
+  readonly mismatched: (property: number, index: number) => void
 }
 
 /**
@@ -71,7 +71,7 @@ export class Rounds {
       this.rewind(false)
     }
     const { ends, stored, generated } = this.result()
-    return { ends, stored, generated: generated + this.report(this.noted(), 0), missed }
+    return { ends, stored, generated: generated + this.report(this.events(), 0), missed }
   }
 
   begin(from: number, to: number): void {
@@ -120,8 +120,8 @@ export class Rounds {
   }
 
   /** Returns the first notes of events to report. Each starts with the index of its state. */
-  noted(): Int32Array {
-    return this.#notes('noted')
+  events(): Int32Array {
+    return this.#notes('events')
   }
 
   /** Passes events to the listener, adding `first` to their state indices. Returns the number of steps without a successor. */
@@ -140,7 +140,7 @@ export class Rounds {
   }
 
   /** Concatenates the workers' notes, truncated to what a single worker could have recorded. */
-  #notes(kind: 'missing' | 'noted'): Int32Array {
+  #notes(kind: 'missing' | 'events'): Int32Array {
     const { words } = this.#heap
     const counts = range(this.#team.size).map(i => (words[privateSlots(i)[kind]] as number) * noteWords)
     const all = counts.reduce((sum, one) => sum + one, 0)
@@ -158,7 +158,7 @@ export class Rounds {
     const { words } = this.#heap
     const own = privateSlots(worker)
     words[own.missing] = 0
-    words[own.noted] = 0
+    words[own.events] = 0
     this.#buffers.clear(this.#heap, worker, this.#team.size)
   }
 
@@ -169,7 +169,7 @@ export class Rounds {
     words[own.missing] = 0
     words[own.filled] = words[own.first + 1] as number
     words[own.skipped] = words[own.first + 2] as number
-    words[own.noted] = words[own.first + 3] as number
+    words[own.events] = words[own.first + 3] as number
     for (let owner = 0; owner < this.#team.size; owner++) this.#truncateList(worker, owner)
     return words[own.first] as number
   }

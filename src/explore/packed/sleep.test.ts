@@ -16,7 +16,7 @@ const options: EngineOptions = { expand: 'webassembly', expected: 0, warm: 0 }
 function searched(text: string, more: Partial<EngineOptions> = {}) {
   const space = new Space(closedOf(text), () => {})
   space.begin()
-  const nothing = { stopped: () => {}, failed: () => {}, judged: () => {} }
+  const nothing = { stopped: () => {}, failed: () => {}, mismatched: () => {} }
   const engine = new PackedEngine(space, [], { ...options, ...more }, nothing)
   engine.begin()
   for (let from = 0; from < engine.count; ) from = engine.expand(from, engine.count)

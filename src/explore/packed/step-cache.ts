@@ -146,7 +146,7 @@ export class StepCache {
     const { words } = this.#codec.layout
     const [states, shapes] = [this.#capacity(regions.surroundingsAt), 16]
     for (const region of regions.recent) heap.reserve(region, recentStates * recentWords(this.#codec.layout))
-    for (const region of [...regions.missing, ...regions.noted]) heap.reserve(region, maxNotes * noteWords)
+    for (const region of [...regions.missing, ...regions.events]) heap.reserve(region, maxNotes * noteWords)
     heap.reserve(regions.entries, 1 << 12)
     heap.reserve(regions.lists, 1 << 12)
     heap.reserve(regions.spend, states * regions.budgets)

@@ -24,7 +24,7 @@ export interface Enabled {
  */
 export class Ample {
   readonly #parts: Parts
-  readonly #judges: readonly PropertyEvaluator[]
+  readonly #evaluators: readonly PropertyEvaluator[]
   readonly #model: TModel
   /** Why the model allows no reduction in any state, if that is evident. */
   readonly obstacle: string | undefined
@@ -34,10 +34,10 @@ export class Ample {
   readonly #byPhase = new Map<string, number>()
   readonly #faultFree: (boolean | undefined)[] = []
 
-  constructor(parts: Parts, model: TModel, judges: readonly PropertyEvaluator[]) {
+  constructor(parts: Parts, model: TModel, evaluators: readonly PropertyEvaluator[]) {
     this.#parts = parts
     this.#model = model
-    this.#judges = judges
+    this.#evaluators = evaluators
     const { world, nodes } = parts.model
     const clause = Object.entries(independentUnder).find(([, allows]) => !allows(world))?.[0]
     if (nodes.length === 1 || nodes.length > 30) this.obstacle = 'it needs 2 to 30 nodes'
@@ -145,7 +145,7 @@ export class Ample {
   #invisible(state: Int32Array, { outcome, failed, next }: Enabled): boolean {
     if (failed || outcome?.breach !== undefined || outcome?.unhandled) return false
     if (this.#parts.monitors.some && outcome && outcome.emitted.length > 0) return false
-    return !this.#judges.some(one => one.differs(state, next))
+    return !this.#evaluators.some(one => one.differs(state, next))
   }
 }
 

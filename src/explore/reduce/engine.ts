@@ -61,8 +61,8 @@ export class TupleEngine {
     this.#store = new Store(parts.width)
     this.#state = new Int32Array(parts.width)
     this.#symmetry = classes.length > 0 ? new Symmetry(parts, classes, idle) : undefined
-    const judges = checked.map(one => one.judge)
-    this.#ample = order && new Ample(parts, order, judges)
+    const evaluators = checked.map(one => one.evaluator)
+    this.#ample = order && new Ample(parts, order, evaluators)
   }
 
   /** Takes over the first `count` states of another engine. */
@@ -98,18 +98,18 @@ export class TupleEngine {
     return end
   }
 
-  judge(from: number, to: number): void {
+  check(from: number, to: number): void {
     for (let index = from; index < to; index++) {
       const state = this.#store.read(index, this.#state)
       for (let q = 0; q < this.#checked.length; q++) {
-        const { judge, wanted } = this.#checked[q] as CheckedProperty
-        if (!this.#closed.has(q) && judge.ruling(state) !== wanted) this.#listener.judged(q, index)
+        const { evaluator, wanted } = this.#checked[q] as CheckedProperty
+        if (!this.#closed.has(q) && evaluator.value(state) !== wanted) this.#listener.mismatched(q, index)
       }
     }
   }
 
-  ruling(q: number, index: number): PropertyValue {
-    return (this.#checked[q] as CheckedProperty).judge.ruling(this.#store.read(index, this.#state))
+  value(q: number, index: number): PropertyValue {
+    return (this.#checked[q] as CheckedProperty).evaluator.value(this.#store.read(index, this.#state))
   }
 
   close(q: number): void {

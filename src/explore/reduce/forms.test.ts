@@ -42,17 +42,19 @@ function statesOf(space: Space): Int32Array[] {
 /** A value that is cached by what a condition reads equals the one that is computed from the whole state. */
 function expectCachedAlike(space: Space, states: readonly Int32Array[]): void {
   for (const property of [...space.model.properties, ...space.model.bounds]) {
-    const judge = new PropertyEvaluator(property, space.parts)
+    const evaluator = new PropertyEvaluator(property, space.parts)
     const computed = states.map(state => propertyValueOf(() => property.evaluate(viewOf(space.parts, state))))
-    expect(states.map(state => judge.ruling(state))).toEqual(computed)
+    expect(states.map(state => evaluator.value(state))).toEqual(computed)
   }
 }
 
 /** The representative of each state's orbit is reachable, and gives every condition the same value. */
 function expectEquivariant(space: Space, states: readonly Int32Array[], classes: readonly (readonly number[])[]): void {
   const symmetry = new Symmetry(space.parts, classes, undefined)
-  const judges = [...space.model.properties, ...space.model.bounds].map(one => new PropertyEvaluator(one, space.parts))
-  const valuesIn = (state: Int32Array) => judges.map(one => one.ruling(state) === true).join()
+  const evaluators = [...space.model.properties, ...space.model.bounds].map(
+    one => new PropertyEvaluator(one, space.parts),
+  )
+  const valuesIn = (state: Int32Array) => evaluators.map(one => one.value(state) === true).join()
   const images = states.map(state => symmetry.canonical(state).slice())
   expect(images.map(valuesIn)).toEqual(states.map(valuesIn))
   const reachable = new Set(states.map(String))

@@ -22,12 +22,13 @@ export function whyOrderIsUseless(
   const ample = new Ample(
     space.parts,
     model,
-    checked.map(one => one.judge),
+    checked.map(one => one.evaluator),
   )
   if (ample.obstacle !== undefined) return ample.obstacle
   const rng = random(1)
   const first = space.next.slice()
-  const isWithin = (state: Int32Array) => checked.every(({ bound, judge }) => !bound || judge.ruling(state) === true)
+  const isWithin = (state: Int32Array) =>
+    checked.every(({ bound, evaluator }) => !bound || evaluator.value(state) === true)
   let reducible = 0
   for (let sample = 0, length = 0, state: Int32Array = first; sample < samples; sample++) {
     const enabled: Enabled[] = []

@@ -17,7 +17,7 @@ export class Observed {
   readonly #property: ClosedProperty
   readonly #store: Store
   readonly #state: Int32Array
-  readonly #judge: PropertyEvaluator
+  readonly #evaluator: PropertyEvaluator
   readonly #bounds: readonly PropertyEvaluator[]
   /** Shared by both sides, so that equal values have one id. */
   readonly #values: Interner<Mapped>
@@ -38,7 +38,7 @@ export class Observed {
     this.#values = values
     this.#store = new Store(parts.width)
     this.#state = new Int32Array(parts.width)
-    this.#judge = new PropertyEvaluator(property, parts)
+    this.#evaluator = new PropertyEvaluator(property, parts)
     this.#bounds = model.bounds.map(one => new PropertyEvaluator(one, parts))
     this.breach = space.begin()
     this.initial = this.breach === undefined ? [this.#add()] : []
@@ -56,7 +56,7 @@ export class Observed {
   /** The name of a bound that the state is outside of. */
   beyond(index: number): string | undefined {
     const state = this.#store.read(index, this.#state)
-    return this.#bounds.find(one => one.ruling(state) !== true)?.property.name
+    return this.#bounds.find(one => one.value(state) !== true)?.property.name
   }
 
   /** The successor of each action, or `nowhere`. Returns `undefined` for a state outside a bound. */
@@ -96,7 +96,7 @@ export class Observed {
 
   #valueOf(state: Int32Array): number {
     if (this.#space.parts.isRoot(state)) return unobserved
-    const projection = this.#judge.sight(state)
+    const projection = this.#evaluator.sight(state)
     const known = this.#valueByProjection.get(projection)
     if (known !== undefined) return known
     const mapped = mappedIn(this.#property, this.#space.parts, state)

@@ -9,12 +9,22 @@ export type Role = CheckedProperty & { readonly role: 'always' | 'sometimes' | '
 /** The properties that a breadth-first search evaluates in each state, in order. */
 export function checkedProperties(parts: Parts): Role[] {
   const { properties, bounds, antecedents } = parts.model
-  const judge = (one: ClosedProperty) => new PropertyEvaluator(one, parts)
+  const evaluatorOf = (one: ClosedProperty) => new PropertyEvaluator(one, parts)
   const of = (temporal: string) => properties.filter(one => one.temporal === temporal)
   return [
-    ...of('always').map(one => ({ judge: judge(one), wanted: true, bound: false, role: 'always' as const })),
-    ...of('sometimes').map(one => ({ judge: judge(one), wanted: false, bound: false, role: 'sometimes' as const })),
-    ...antecedents.map(one => ({ judge: judge(one), wanted: false, bound: false, role: 'antecedent' as const })),
-    ...bounds.map(one => ({ judge: judge(one), wanted: true, bound: true, role: 'bound' as const })),
+    ...of('always').map(one => ({ evaluator: evaluatorOf(one), wanted: true, bound: false, role: 'always' as const })),
+    ...of('sometimes').map(one => ({
+      evaluator: evaluatorOf(one),
+      wanted: false,
+      bound: false,
+      role: 'sometimes' as const,
+    })),
+    ...antecedents.map(one => ({
+      evaluator: evaluatorOf(one),
+      wanted: false,
+      bound: false,
+      role: 'antecedent' as const,
+    })),
+    ...bounds.map(one => ({ evaluator: evaluatorOf(one), wanted: true, bound: true, role: 'bound' as const })),
   ]
 }

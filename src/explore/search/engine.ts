@@ -22,7 +22,7 @@ export interface Engine extends Visited {
   generated: number
   readonly bytes: number
   /** Evaluates a property in a state. */
-  ruling(q: number, index: number): PropertyValue
+  value(q: number, index: number): PropertyValue
   /** Stops checking a property. */
   close(q: number): void
   /** Marks a state as not to be expanded. Returns false if it was already marked. */
@@ -53,7 +53,7 @@ export interface LocalEngine extends Engine {
   /** Stores the successors of a prefix of the states `from` to `to`. Returns the first state that it did not expand. */
   expand(from: number, to: number): number
   /** Checks the properties in the states `from` to `to`, and reports mismatches to the listener. */
-  judge(from: number, to: number): void
+  check(from: number, to: number): void
 }
 
 export interface EngineChoice extends EngineOptions {

@@ -131,7 +131,7 @@ export class Search {
       stopped: (parent: number, outcome: Outcome) => this.#stopped(parent, outcome),
       failed: (index: number, property: string, text: string) =>
         this.#note({ property, text, index, last: { failed: property } }),
-      judged: (q: number, index: number) => this.#judged(q, index),
+      mismatched: (q: number, index: number) => this.#mismatched(q, index),
     }
   }
 
@@ -232,7 +232,7 @@ export class Search {
       this.#engine = selectEngine(this.#context, this.#whyUnreduced ? withoutOrder(this.#options) : this.#options)
     }
     this.#local.begin()
-    if (breach === undefined && !this.space.hasRoot) this.#local.judge(0, 1)
+    if (breach === undefined && !this.space.hasRoot) this.#local.check(0, 1)
     return breach === undefined
   }
 
@@ -260,11 +260,11 @@ export class Search {
     const { count, generated } = engine
     try {
       this.parent = engine.expand(this.parent, this.to)
-      engine.judge(count, engine.count)
+      engine.check(count, engine.count)
     } catch (error) {
       if (error instanceof LimitReached) {
         // A resumed search expands these states again, but the successors that are already stored must be checked now.
-        engine.judge(count, engine.count)
+        engine.check(count, engine.count)
         engine.generated = generated
       }
       const wider = error instanceof HeapFull && fallbackEngine(this.#context, engine, count, generated)
@@ -332,13 +332,13 @@ export class Search {
 
   /**
    * Handles a state that violates an invariant or a bound, or satisfies a `sometimes` property or an antecedent. Only bounds are
-   * evaluated again afterwards. If `ruling` is a string, it is the runtime error that evaluating the property raised.
+   * evaluated again afterwards. If `value` is a string, it is the runtime error that evaluating the property raised.
    */
-  #judged(q: number, index: number): void {
-    const { judge, role } = this.checked[q] as Role
-    const { name, text } = judge.property
-    const ruling = this.engine.ruling(q, index)
-    if (typeof ruling === 'string') this.#note({ property: name, text: ruling, index })
+  #mismatched(q: number, index: number): void {
+    const { evaluator, role } = this.checked[q] as Role
+    const { name, text } = evaluator.property
+    const value = this.engine.value(q, index)
+    if (typeof value === 'string') this.#note({ property: name, text: value, index })
     else if (role === 'always') this.#note({ property: name, text, index })
     if (role !== 'bound') {
       this.engine.close(q)
@@ -375,7 +375,7 @@ export class Search {
     const findings = this.#findings()
     const grew = (this.engine.sizes?.() ?? this.space.parts.sizes()).slice(0, 3)
     const checked = [...this.#unseen].map(q => this.checked[q] as Role)
-    const unseen = checked.filter(one => one.role === 'sometimes').map(one => one.judge.property.name)
+    const unseen = checked.filter(one => one.role === 'sometimes').map(one => one.evaluator.property.name)
     const verdict = findings.length > 0 ? 'violated' : 'incomplete'
     return {
       verdict,
@@ -393,7 +393,7 @@ export class Search {
     if (findings.length > 0) return { verdict: 'violated', findings, vacuous: [] }
     return withoutViolation(
       this.space,
-      [...this.#unseen].map(q => (this.checked[q] as Role).judge.property),
+      [...this.#unseen].map(q => (this.checked[q] as Role).evaluator.property),
     )
   }
 }

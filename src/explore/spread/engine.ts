@@ -41,11 +41,11 @@ export interface SpreadEngineOptions {
 interface Mismatch {
   readonly q: number
   readonly index: number
-  readonly ruling: PropertyValue
+  readonly value: PropertyValue
 }
 
-/** Each rank's counts from expanding its range. `missing` and `noted` are lengths of notes in words. */
-type Expanded = Record<'missing' | 'noted' | 'stored' | 'generated' | 'widest', number[]>
+/** Each rank's counts from expanding its range. `missing` and `events` are lengths of notes in words. */
+type Expanded = Record<'missing' | 'events' | 'stored' | 'generated' | 'widest', number[]>
 
 export class SpreadEngine {
   /** The totals of all ranks. */
@@ -65,8 +65,8 @@ export class SpreadEngine {
   /** The number of states in the fullest shard of any rank. */
   #fullest = 0
   /** Among this rank's new states of a batch: the first mismatch per property, and the number that violate a constraint. */
-  #batchResult = { judged: new Map<number, Mismatch>(), bounded: 0 }
-  #reportedRuling: PropertyValue = false
+  #batchResult = { mismatches: new Map<number, Mismatch>(), bounded: 0 }
+  #reportedValue: PropertyValue = false
   readonly #traced = new Map<number, { readonly codec: Codec; readonly state: Int32Array; readonly parent: number }>()
 
   constructor(
@@ -163,8 +163,8 @@ export class SpreadEngine {
   }
 
   /** Returns the value of the property in the state that is being reported. */
-  ruling(): PropertyValue {
-    return this.#reportedRuling
+  value(): PropertyValue {
+    return this.#reportedValue
   }
   close(q: number): void {
     this.#checker.close(q)
@@ -183,13 +183,13 @@ export class SpreadEngine {
       const { stored, generated } = rounds.result()
       const all = yield* gatherNamed(this.#ranks, {
         missing: notes.length,
-        noted: rounds.noted().length,
+        events: rounds.events().length,
         stored,
         generated,
         widest: this.#expander.widest,
       })
       const keysFit = (batch.to - batch.from) * Math.max(...all.widest) < 2 ** 31
-      const uneventful = sum(all.missing) + sum(all.noted) === 0 && this.count + sum(all.stored) < limit
+      const uneventful = sum(all.missing) + sum(all.events) === 0 && this.count + sum(all.stored) < limit
       if (batch.rounds > 1 && !(uneventful && keysFit)) {
         rounds.rewind(true)
         this.#batches.giveUp(batch)
@@ -209,45 +209,50 @@ export class SpreadEngine {
   *#store({ from, to }: Batch, expanded: Expanded): Collective<number> {
     const [ranks, expander] = [this.#ranks, this.#expander]
     const before = partAt(0, to - from, ranks.rank, ranks.size)
-    if (sum(expanded.noted) > 0) {
-      const notes = expander.rounds.noted().map((word, i) => (i % noteWords === 0 ? word + before : word))
-      this.generated += expander.rounds.report(yield* this.#firstNotes(notes, expanded.noted), from)
+    if (sum(expanded.events) > 0) {
+      const notes = expander.rounds.events().map((word, i) => (i % noteWords === 0 ? word + before : word))
+      this.generated += expander.rounds.report(yield* this.#firstNotes(notes, expanded.events), from)
     }
     const page = { first: this.count, from, stride: Math.max(...expanded.widest) }
     const capacity = this.#fullest + Math.ceil(sum(expanded.stored) / this.#visited.owners)
     const added = expander.pick(yield* this.#visited.add(page, expander.successors(before, page.stride), capacity))
-    this.#batchResult = { judged: new Map(), bounded: 0 }
-    this.#checker.judge(0, added)
-    const { judged, bounded } = this.#batchResult
-    const all = yield* gatherNamed(ranks, { added, bounded, judged: judged.size, fullest: this.#visited.fullest })
+    this.#batchResult = { mismatches: new Map(), bounded: 0 }
+    this.#checker.check(0, added)
+    const { mismatches, bounded } = this.#batchResult
+    const all = yield* gatherNamed(ranks, {
+      added,
+      bounded,
+      mismatches: mismatches.size,
+      fullest: this.#visited.fullest,
+    })
     const first = this.count + this.#before(all.added)
     this.#frontier.dropBefore(to)
     this.#frontier.add(expander.segment(first, added))
     this.count += sum(all.added)
     this.generated += sum(expanded.generated)
     this.#fullest = Math.max(...all.fullest)
-    if (sum(all.judged) > 0)
-      yield* this.#report([...judged.values()].map(one => ({ ...one, index: first + one.index })))
+    if (sum(all.mismatches) > 0)
+      yield* this.#report([...mismatches.values()].map(one => ({ ...one, index: first + one.index })))
     return sum(all.bounded)
   }
 
   #onMismatch(q: number, index: number): void {
     const { bound } = this.#properties[q] as CheckedProperty
-    const ruling = this.#checker.ruling(q, index)
+    const value = this.#checker.value(q, index)
     if (!bound) this.close(q)
     else if (this.#expander.end(index)) this.#batchResult.bounded++
-    const reportable = !bound || typeof ruling === 'string'
-    if (reportable && !this.#batchResult.judged.has(q)) this.#batchResult.judged.set(q, { q, index, ruling })
+    const reportable = !bound || typeof value === 'string'
+    if (reportable && !this.#batchResult.mismatches.has(q)) this.#batchResult.mismatches.set(q, { q, index, value })
   }
 
   /** Reports, for each property, the first mismatch of any rank. */
   *#report(own: readonly Mismatch[]): Collective<void> {
     const reported = new Set<number>()
-    for (const { q, index, ruling } of yield* gatherItems(this.#ranks, own)) {
+    for (const { q, index, value } of yield* gatherItems(this.#ranks, own)) {
       if (reported.has(q)) continue
       reported.add(q)
-      this.#reportedRuling = ruling
-      this.#listener.judged(q, index)
+      this.#reportedValue = value
+      this.#listener.mismatched(q, index)
     }
   }
 

@@ -73,7 +73,7 @@ export class PropertyEvaluator {
     return id
   }
 
-  ruling(state: Int32Array): PropertyValue {
+  value(state: Int32Array): PropertyValue {
     // The root is not a state of the model: invariants count as true there, and `sometimes` as false.
     if (this.#parts.isRoot(state)) return this.property.temporal !== 'sometimes'
     if (this.property.reads.stuck) return this.evaluate(state)
@@ -85,7 +85,7 @@ export class PropertyEvaluator {
     return made
   }
 
-  /** Evaluates the property without the cache of `ruling`, for callers that have their own. */
+  /** Evaluates the property without the cache of `value`, for callers that have their own. */
   evaluate(state: Int32Array): PropertyValue {
     this.#view.state = state
     return propertyValueOf(() =>

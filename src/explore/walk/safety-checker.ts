@@ -19,10 +19,10 @@ export class SafetyChecker {
   /** `antecedents` are tracked like `sometimes` properties. */
   constructor(space: Space, antecedents: readonly ClosedProperty[] = []) {
     const { properties, bounds } = space.model
-    const judges = (temporal: string) =>
+    const evaluators = (temporal: string) =>
       properties.filter(one => one.temporal === temporal).map(one => new PropertyEvaluator(one, space.parts))
-    this.#always = judges('always')
-    this.#sometimes = [...judges('sometimes'), ...antecedents.map(one => new PropertyEvaluator(one, space.parts))]
+    this.#always = evaluators('always')
+    this.#sometimes = [...evaluators('sometimes'), ...antecedents.map(one => new PropertyEvaluator(one, space.parts))]
     this.#bounds = bounds.map(one => new PropertyEvaluator(one, space.parts))
   }
 
@@ -42,23 +42,23 @@ export class SafetyChecker {
   }
 
   state(state: Int32Array): Violation | undefined {
-    for (const judge of this.#sometimes) {
-      const { name } = judge.property
-      const ruling = !this.#witnessed.has(name) && judge.ruling(state)
-      if (typeof ruling === 'string') return { property: name, text: ruling }
-      if (ruling) this.#witnessed.add(name)
+    for (const evaluator of this.#sometimes) {
+      const { name } = evaluator.property
+      const value = !this.#witnessed.has(name) && evaluator.value(state)
+      if (typeof value === 'string') return { property: name, text: value }
+      if (value) this.#witnessed.add(name)
     }
-    for (const judge of this.#always) {
-      const ruling = judge.ruling(state)
-      const { name, text } = judge.property
-      if (ruling !== true) return { property: name, text: ruling === false ? text : ruling }
+    for (const evaluator of this.#always) {
+      const value = evaluator.value(state)
+      const { name, text } = evaluator.property
+      if (value !== true) return { property: name, text: value === false ? text : value }
     }
     return undefined
   }
 
   /** Whether a state is within the model's bounds. */
   within(state: Int32Array): boolean {
-    return this.#bounds.every(one => one.ruling(state) === true)
+    return this.#bounds.every(one => one.value(state) === true)
   }
 
   /** The `sometimes` properties that have not held in any state. */

@@ -25,12 +25,12 @@ export function runFaultFree(space: Space): Int32Array | string {
   const { begins } = space.model
   let state: Int32Array = space.next.slice()
   if (!begins) return state
-  const judge = new PropertyEvaluator(begins, space.parts)
+  const evaluator = new PropertyEvaluator(begins, space.parts)
   const since = new Map<string, number>()
   for (let step = 0; step < longest; step++) {
-    const ruling = judge.ruling(state)
-    if (ruling === true) return state
-    if (ruling !== false) return ruling
+    const value = evaluator.value(state)
+    if (value === true) return state
+    if (value !== false) return value
     const next = successor(space, state, step, since)
     if (next === undefined) return `${begins.name}: deadlock, no action is enabled and the goal is not reached`
     space.early.push(next)

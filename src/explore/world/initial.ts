@@ -37,8 +37,8 @@ export class InitialStates {
     const count = this.#initial.choices.reduce((all, one) => all * one.inputs.length, 1)
     for (let combination = 0; combination < count; combination++) {
       const failure = this.#make(combination)
-      const rulings = failure ? [] : this.#conditions.map(one => one.ruling(this.#successor.next))
-      const unmet = rulings.find(one => one !== true)
+      const values = failure ? [] : this.#conditions.map(one => one.value(this.#successor.next))
+      const unmet = values.find(one => one !== true)
       if (unmet !== false) visit(combination, unmet === undefined ? failure : { ...emptyOutcome, breach: unmet })
       else {
         this.#parts.monitors.take()

@@ -100,7 +100,7 @@ export function allHistories(
     if (store.count > most) return undefined
     store.read(at, state)
     seen.add(state[parts.monitorAt] as number)
-    if (bounds.some(one => one.ruling(state) !== true)) continue
+    if (bounds.some(one => one.value(state) !== true)) continue
     space.expand(state, () => store.add(space.next, space.hash, at))
   }
   return { histories: [...seen].map(id => historyOf(space, id)), states: store.count }
