@@ -39,6 +39,8 @@ import { Tracer } from './tracer.ts'
 const defaultNodeLimit = 1 << 18
 /** Interpreting trees is much faster than `Space`, so kernels pay only after this multiple of `warm` states. */
 const warmFactor = 80
+/** Each run of a reducer adds a branch, and compiling that pays only if about this many states use it. */
+const statesPerRun = 12
 
 export interface FieldOptions extends EngineOptions {
   readonly expand: Backend
@@ -220,7 +222,7 @@ export class FieldEngine {
   #warmUp(width: number): void {
     const { warm, expand, team } = this.#options
     if (!this.#mayCompile || this.count < warm * warmFactor || width < warm) return
-    if (warm > 0 && this.reducerRuns > this.count) return
+    if (warm > 0 && this.count < statesPerRun * this.reducerRuns) return
     this.#mayCompile = false
     const interpreter = {
       tracer: this.#tracer,
