@@ -13,7 +13,7 @@ export function incidentPage(folder: string): string {
   })
   const earlier = Array.from({ length: 1_500 }, (_, i) => {
     const time = new Date(i * 30_000).toISOString().slice(11, 19)
-    return `Dec 24 ${time} op1 pacemaker-controld[9]:  notice: Result of start operation for job${i} on op1: ok\n`
+    return `Dec 24 ${time} op1 pacemaker-controld[9]:  notice: Result of stop operation for job${i} on op1: ok\n`
   })
   const hostile = `Dec 24 23:00:00 op2 Filesystem(data)[7]: ERROR: ${markup}\n`
   writeFileSync(path.join(folder, 'report', 'messages'), earlier.join('') + hostile)

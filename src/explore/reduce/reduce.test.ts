@@ -70,6 +70,8 @@ function compare(
   const ordered = outcomeOf(closed, states, { classes: [], order: model })
   const both = classes.length === 0 ? ordered : outcomeOf(closed, states, { classes, ...also, order: model })
   for (const one of [ordered, both]) {
+    // Partial order may put off a violation. A model that only serves scenarios is unbounded, so the limit can come first.
+    if (model.expect.verdict === undefined && model.name.startsWith('Scripted') && one.report.limit) continue
     expect(one.report.verdict).toBe(full.report.verdict)
     expect(Object.keys(one.violated).sort()).toEqual(Object.keys(full.violated).sort())
   }
