@@ -148,7 +148,10 @@ const daemons = [
 ]
 
 /** These suites build a machine image or take long, and run only when they are named. */
-const byNameOnly = ['guests', 'injected-live', 'histories-live', 'sequences-live', 'soak']
+const byNameOnly = [
+  ...['guests', 'injected-live', 'histories-live', 'sequences-live', 'soak'],
+  ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
+]
 
 export interface Options {
   readonly corpus?: string
