@@ -1,10 +1,11 @@
 import type { Site } from '../core/machine.ts'
+import { functionsOf } from '../lang/interpret/walk.ts'
 import type { TModel } from '../lang/typed.ts'
 import type { MachineCoverage } from '../report/coverage.ts'
 import type { Source } from '../specs/load.ts'
 import type { Instrumented } from './instrumented.ts'
 import { textAt } from './score.ts'
-import { conditionsOf, functionsOf, machinesIn } from './subjects.ts'
+import { conditionsOf, machinesIn } from './subjects.ts'
 
 /** The coverage of the functions that these models' machines have or call, in one row for each file. */
 export function functionCoverage(

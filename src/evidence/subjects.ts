@@ -1,5 +1,5 @@
 import { type Condition, probesOf } from '../emit/probes.ts'
-import { callsIn, expressionsIn, expressionsOf, within } from '../lang/interpret/walk.ts'
+import { functionsOf } from '../lang/interpret/walk.ts'
 import { isLibrary } from '../lang/library.ts'
 import type { TFn, TMachine, TModel, TModule, TProgram } from '../lang/typed.ts'
 import { machinesOf } from '../specs/load.ts'
@@ -20,22 +20,6 @@ const folderOf = (module: string): string => module.slice(0, Math.max(0, module.
 
 export function machinesIn(model: TModel): TMachine[] {
   return [...new Set(model.groups.flatMap(group => group.stack.machines))]
-}
-
-const called = new WeakMap<TMachine, ReadonlySet<TFn>>()
-
-/** The functions of modules that a machine calls, directly or not. */
-export function functionsOf(machine: TMachine): ReadonlySet<TFn> {
-  const known = called.get(machine)
-  if (known) return known
-  const found = callsIn([
-    ...[...machine.handlers, ...machine.routines].flatMap(one => [...expressionsIn(one.body)]),
-    ...machine.state.flatMap(one => [...within(one.initial)]),
-  ])
-  for (const fn of found) for (const next of callsIn(expressionsOf(fn))) found.add(next)
-  const outer = new Set([...found].filter(fn => fn.owner === undefined))
-  called.set(machine, outer)
-  return outer
 }
 
 /** Whether a machine is one of the subject, or calls one of its functions. */

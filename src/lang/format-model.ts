@@ -145,6 +145,7 @@ function budget(most: number | undefined): string {
 
 function optionDoc(trivia: Trivia, option: LinkOption): Doc {
   if (option.kind === 'budget') return option.name + budget(option.most)
+  if (option.kind === 'oneOrder') return 'one order'
   if (option.kind === 'notice') return ['notice ', identDoc(trivia, option.signal)]
   const least = exprDoc(trivia, option.least, besideBudget)
   return ['delay ', least, ' .. ', exprDoc(trivia, option.most, besideBudget)]

@@ -237,6 +237,7 @@ world -> "links" ("datagram" | "soup" | "fifo" | "stream") ("," link):*
 link -> ("lossy" | "duplicating") budget:? {% d => node(d, { kind: 'budget', name: d[0][0].text, most: d[1]?.n }) %}
       | "delay" expr ".." expr {% d => node(d, { kind: 'delay', least: d[1], most: d[3] }) %}
       | "notice" Word {% d => node(d, { kind: 'notice', signal: d[1] }) %}
+      | "one" "order" {% d => node(d, { kind: 'oneOrder' }) %}
 told -> "tells" Word {% d => ({ role: 'tells', signal: d[1], span: spanOf(d) }) %} | "leaving" "by" Word {% d => ({ role: 'leaving by', signal: d[2], span: spanOf(d) }) %}
 drift -> "," "drift" %number "in" %number {% d => ({ drift: { by: d[2].value, per: d[4].value }, span: spanOf(d) }) %}
 choice -> word "in" source {% d => node(d, { name: d[0], source: d[2] }) %}

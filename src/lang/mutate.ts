@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../core/diagnostic.ts'
 import { type Checked, check, parsedOf, type SpecFile } from './check.ts'
+import { functionsOf } from './interpret/walk.ts'
 import { lex } from './lexer.ts'
 import { isLibrary, libraryModules } from './library.ts'
 import type { Token } from './token.ts'
@@ -11,7 +12,7 @@ export function mutated(
   mutant: TMutant,
 ): Checked {
   const regions = regionsOf(files, mutant)
-  const made = cutsFor(regions, mutant.decl.changes)
+  const made = cutsOf(files, mutant)
   if ('misfits' in made) {
     const diagnostics = made.misfits.map(({ index, count }): Diagnostic => {
       const change = mutant.decl.changes[index] as TMutant['decl']['changes'][number]
@@ -27,7 +28,8 @@ export function mutated(
     files.map(file => {
       const cuts = made.cuts.filter(cut => cut.file === file.file)
       if (cuts.length === 0) return file
-      const siblings = files.filter(one => one !== file && regions.some(region => region.file === one.file))
+      const own = files.filter(one => regions.some(region => region.file === one.file))
+      const siblings = own.includes(file) ? own.filter(one => one !== file) : []
       return { ...file, text: withCuts(file.text, [...cuts, ...importsFor(cuts, file, siblings)]) }
     }),
   )
@@ -35,7 +37,21 @@ export function mutated(
 
 /** Whether a change of a mutant cannot be made. This is much faster than checking the mutated program. */
 export function isStale(files: readonly SpecFile[], mutant: TMutant): boolean {
-  return 'misfits' in cutsFor(regionsOf(files, mutant), mutant.decl.changes)
+  return 'misfits' in cutsOf(files, mutant)
+}
+
+/** The files that a mutant changes. */
+export function filesChangedBy(files: readonly SpecFile[], mutant: TMutant): ReadonlySet<string> {
+  const made = cutsOf(files, mutant)
+  return new Set('cuts' in made ? made.cuts.map(cut => cut.file) : [])
+}
+
+function cutsOf(files: readonly SpecFile[], mutant: TMutant): ReturnType<typeof cutsFor> {
+  const called = (): Region[] =>
+    [...functionsOf(mutant.machine)].flatMap(({ module, span }) =>
+      files.filter(one => one.module === module).map(({ file, text }) => ({ file, text, span })),
+    )
+  return cutsFor(regionsOf(files, mutant), mutant.decl.changes, called)
 }
 
 function regionsOf(files: readonly SpecFile[], mutant: TMutant): Region[] {
@@ -82,11 +98,16 @@ export interface FailedChange {
   readonly count: number
 }
 
-/** The declaration of a machine, or of one of its parts. */
+/** The declaration of a machine, of one of its parts, or of a function. */
 interface Region {
   readonly file: string
   readonly text: string
   readonly span: { readonly start: number; readonly end: number }
+}
+
+interface Change {
+  readonly from: string
+  readonly to: string
 }
 
 interface Cut {
@@ -97,35 +118,40 @@ interface Cut {
 }
 
 /**
- * Each `from` is a run of tokens that occurs exactly once in the machine and its parts; layout and comments do not count.
- * All are looked up in the text as it is.
+ * Each `from` is a run of tokens that occurs exactly once in the machine and its parts, or else in the functions that it has `called`.
+ * Layout and comments do not count. All are looked up in the text as it is.
  */
 export function cutsFor(
   regions: readonly Region[],
-  changes: readonly { readonly from: string; readonly to: string }[],
+  changes: readonly Change[],
+  called: () => readonly Region[] = () => [],
 ): { readonly cuts: readonly Cut[] } | { readonly misfits: readonly FailedChange[] } {
-  const lexed = regions.map(({ file, text, span: { start, end } }) => ({
-    file,
-    tokens: tokensOf(file, text).filter(({ span }) => span.start >= start && span.end <= end),
-  }))
   const cuts: Cut[] = []
   const misfits: FailedChange[] = []
   for (const [index, change] of changes.entries()) {
-    const wanted = lex(change.from, '').tokens
-    const places = lexed.flatMap(({ file, tokens }) =>
-      tokens.flatMap((first, at): Cut[] => {
-        const last = tokens[at + wanted.length - 1]
-        const matches = wanted.length > 0 && wanted.every((one, i) => tokens[at + i]?.text === one.text)
-        // The spaces keep the replacement from merging with adjacent tokens.
-        return last && matches ? [{ file, start: first.span.start, end: last.span.end, to: ` ${change.to} ` }] : []
-      }),
-    )
+    const own = placesOf(change, regions)
+    const places = own.length > 0 ? own : placesOf(change, called())
     const [place] = places
     const overlaps = cuts.some(cut => cut.file === place?.file && cut.start < place.end && place.start < cut.end)
     if (places.length !== 1 || !place || overlaps) misfits.push({ index, count: places.length })
     else cuts.push(place)
   }
   return misfits.length > 0 ? { misfits } : { cuts }
+}
+
+function placesOf(change: Change, regions: readonly Region[]): Cut[] {
+  const wanted = lex(change.from, '').tokens
+  return regions.flatMap(({ file, text, span: { start, end } }) => {
+    const own = text.slice(start, end)
+    if (!wanted.every(one => own.includes(one.text))) return []
+    const tokens = tokensOf(file, text).filter(({ span }) => span.start >= start && span.end <= end)
+    return tokens.flatMap((first, at): Cut[] => {
+      const last = tokens[at + wanted.length - 1]
+      const matches = wanted.length > 0 && wanted.every((one, i) => tokens[at + i]?.text === one.text)
+      // The spaces keep the replacement from merging with adjacent tokens.
+      return last && matches ? [{ file, start: first.span.start, end: last.span.end, to: ` ${change.to} ` }] : []
+    })
+  })
 }
 
 const lastLexed = new Map<string, { readonly text: string; readonly tokens: readonly Token[] }>()

@@ -116,6 +116,7 @@ export type LinkOption =
   | (TreeNode & { readonly kind: 'budget'; readonly name: 'lossy' | 'duplicating'; readonly most?: number })
   | (TreeNode & { readonly kind: 'delay'; readonly least: Expr; readonly most: Expr })
   /** Of streams: the signal by which both ends of a broken connection learn of it. */
+  | (TreeNode & { readonly kind: 'oneOrder' })
   | (TreeNode & { readonly kind: 'notice'; readonly signal: Ident })
 
 export type Outcome =

@@ -91,6 +91,8 @@ export interface TWorld {
   readonly delay?: { readonly least: TExpr; readonly most: TExpr }
   /** Streams: the signal, with the field `peer` alone, that tells an end of a connection that it broke. */
   readonly notice?: RecordShape
+  /** Streams: messages are delivered in one fixed order, before anything else happens. */
+  readonly oneOrder?: true
   /** A node that emits this signal goes down before anything else happens; it is no fault. */
   readonly gone?: RecordShape
   /** Actions that occur in this order, each at any time. */

@@ -66,5 +66,5 @@ export function hasKernel(model: ClosedModel): boolean {
   const pausesAndCrashes = pauses !== 0 && canCrash
   const breaks = world.transport === 'stream' && (canCrash || partitions !== 0 || cuts !== 0)
   const plain = world.transport !== 'views' && world.clocks === undefined && world.gone === undefined
-  return plain && !world.kills && schedule.length === 0 && !pausesAndCrashes && !breaks
+  return plain && !world.oneOrder && !world.kills && schedule.length === 0 && !pausesAndCrashes && !breaks
 }

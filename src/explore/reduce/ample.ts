@@ -163,6 +163,7 @@ const independentUnder: Readonly<Record<keyof TWorld, (world: TWorld) => boolean
   clocks: world => !world.clocks,
   running: world => !world.running,
   delay: world => !world.delay,
+  oneOrder: world => !world.oneOrder,
   gone: world => !world.gone,
   views: world => world.transport !== 'views',
   lossy: () => true,
@@ -177,7 +178,7 @@ const independentUnder: Readonly<Record<keyof TWorld, (world: TWorld) => boolean
 /** The keywords of a clause, by its name in `TWorld`. */
 function clauseOf(name: string, { transport }: TWorld): string {
   if (name === 'transport') return transport === 'views' ? transport : `links ${transport}`
-  return name === 'timersEarly' ? 'timers early' : name
+  return name.replace(/[A-Z]/, letter => ` ${letter.toLowerCase()}`)
 }
 
 /** The kinds of action that are a node's own; with no faults left there are no others. */

@@ -24,6 +24,7 @@ export function exchangeable(model: TModel, closed: ClosedModel): Exchangeable {
   if (classes.length === 0) return { classes, telling: [] }
   const none = (what: string) => ({ classes: [], telling: [{ file: model.file, span: model.span, what }] })
   if (readsInFlight(closed)) return none('reads the messages in flight, which are listed in the order of ids')
+  if (model.world.oneOrder) return none('delivers in the order of the nodes')
   if (model.world.transport === 'views' && model.deadlock) return none('checks for deadlock in a world of views')
   if (model.world.transport === 'views') return inViews(model, closed, classes)
   const found = asymmetries(model, closed, classes)

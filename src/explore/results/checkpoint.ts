@@ -54,6 +54,7 @@ export function hashOf(model: ClosedModel): string {
     operators.map(one => [one.operator, one.at, save(one.input.signal)]),
     [...properties, ...bounds, ...(begins ? [begins] : [])].map(one => `${one.temporal} ${one.name} ${one.text}`),
     ...(world.kills ? ['kills'] : []),
+    ...(world.oneOrder ? ['one order'] : []),
     ...(model.initial ? [initialOf(model)] : []),
   ])
 }

@@ -171,6 +171,7 @@ export class Space {
       return
     }
     if (this.model.world.gone && this.#faults.expandLeavers(state)) return
+    if (this.model.world.oneOrder && this.#expandFirstDelivery()) return
     if (this.parts.inboxes.length > 0) this.#expandLinks()
     this.#faults.kills?.expandDrops(state)
     this.#expandTimers()
@@ -226,6 +227,23 @@ export class Space {
         this.#expandLoss(node, letter, input)
       }
     }
+  }
+
+  /** Delivers to the first node that can receive, from its first sender. Returns whether there was such a message. */
+  #expandFirstDelivery(): boolean {
+    const { inboxes, inboxAt, locals } = this.parts
+    for (const [node, inbox] of inboxes.entries()) {
+      const senderOf = (letter: number): number => (locals[node] as Locals).sender(inbox.input(letter))
+      const [first] = [...inbox.choices(this.#from[inboxAt + node] as number)]
+        .filter(
+          one => this.#isUp(node) && this.#arrives(node, inbox.input(one)) && !this.#waits(node, inbox.input(one)),
+        )
+        .sort((a, b) => senderOf(a) - senderOf(b))
+      if (first === undefined) continue
+      this.#expandDelivery(node, first, inbox.input(first))
+      return true
+    }
+    return false
   }
 
   #expandDelivery(node: number, letter: number, input: number): void {

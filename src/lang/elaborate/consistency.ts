@@ -41,6 +41,8 @@ export function refuseInconsistentWorld(world: Omit<TWorld, 'operators'>, writte
   if (transport === 'fifo' && world.duplicating === Number.POSITIVE_INFINITY)
     refuse('links', 'unbounded duplication keeps every message, so a queue would never advance', '`duplicating <= 1`')
   if (world.notice && transport !== 'stream') refuse('links', 'only a stream is a connection that can break')
+  if (world.oneOrder && (transport !== 'stream' || clocks || running))
+    refuse('links', '`one order` is only for streams without clocks')
   if (running && world.faults.faults !== Number.POSITIVE_INFINITY)
     refuse('faults', 'a simulation needs a separate budget for each kind of fault')
   if (world.initially && transport === 'views') refuse('initially', '`initially` cannot be combined with `views`')

@@ -65,7 +65,7 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
       written.set(clause.kind === 'faults' ? budgetOf(clause) : clause.kind, { clause, scope })
       switch (clause.kind) {
         case 'links': {
-          const { delay: _, notice: __, ...rest } = made
+          const { delay: _, notice: __, oneOrder: ___, ...rest } = made
           made = { ...rest, transport: clause.transport, ...linksOf(scope, clause) }
           break
         }
@@ -150,6 +150,7 @@ function linksOf(scope: Scope, clause: Extract<WorldClause, { kind: 'links' }>):
     duplicating: budget('duplicating'),
     ...(delay && { delay: { least: exprOf(scope, delay.least, time), most: exprOf(scope, delay.most, time) } }),
     ...(shape && { notice: shape }),
+    ...(option('oneOrder').length > 0 && { oneOrder: true }),
   }
 }
 

@@ -232,3 +232,19 @@ export function firstChoiceIn(machine: TMachine): TExpr | undefined {
   }
   return choiceCache.get(machine)
 }
+
+const called = new WeakMap<TMachine, ReadonlySet<TFn>>()
+
+/** The functions of modules that a machine calls, directly or not. */
+export function functionsOf(machine: TMachine): ReadonlySet<TFn> {
+  const known = called.get(machine)
+  if (known) return known
+  const found = callsIn([
+    ...[...machine.handlers, ...machine.routines].flatMap(one => [...expressionsIn(one.body)]),
+    ...machine.state.flatMap(one => [...within(one.initial)]),
+  ])
+  for (const fn of found) for (const next of callsIn(expressionsOf(fn))) found.add(next)
+  const outer = new Set([...found].filter(fn => fn.owner === undefined))
+  called.set(machine, outer)
+  return outer
+}

@@ -5,7 +5,7 @@ import * as external from '../../core/external.ts'
 import type { AnyMachine } from '../../core/machine.ts'
 import { type Exports, libraries, link } from '../../emit/link.ts'
 import { emitModule, generatedModules } from '../../emit/module.ts'
-import { mutated } from '../../lang/mutate.ts'
+import { filesChangedBy, mutated } from '../../lang/mutate.ts'
 import type { TModule, TMutant } from '../../lang/typed.ts'
 import { memberMachines } from '../../runtime/tickets/configure.ts'
 import { closure, generatedMachines, loadSpecs, readSources, shippedFolder } from '../../specs/load.ts'
@@ -36,27 +36,31 @@ export async function simulatedMutants(): Promise<TMutant[]> {
   )
 }
 
-/** Compiles the mutated module and links it with `gen/`, because the controller's scheduler is too slow in the interpreter. */
+/** Compiles the modules that a mutant affects and links them with `gen/`, because the controller's scheduler is too slow in the interpreter. */
 export async function mutatedSpec(mutant: TMutant): Promise<Spec> {
   const sources = readSources(shippedFolder())
   const home = sources.filter(one => one.file === mutant.machine.file)
-  const { program, diagnostics } = mutated(closure(sources, home), mutant)
+  const needed = closure(sources, home)
+  const { program, diagnostics } = mutated(needed, mutant)
   if (!program) throw new Error(`mutant ${mutant.name}: ${diagnostics[0]?.message}`)
-  const module = program.modules.get(home[0]?.module ?? '') as TModule
-  const text = emitModule(module, program, { types: false })
+  const files = filesChangedBy(needed, mutant)
+  const isAffected = (module: string): boolean =>
+    closure(
+      needed,
+      needed.filter(one => one.module === module),
+    ).some(one => files.has(one.file))
   const imports: Record<string, Exports> = {
     ...libraries,
     immer,
     'ts-pattern': patterns,
     'src/core/external': external,
   }
-  for (const { name } of generatedModules(program))
+  for (const { name } of generatedModules(program).filter(one => !isAffected(one.name)))
     imports[`gen/${name}`] = await import(
       new URL(`../../../gen/${name}${path.extname(import.meta.url)}`, import.meta.url).href
     )
-  const changed = link({ textOf: name => (name === module.name ? text : undefined), libraries: imports })(module.name)[
-    mutant.machine.name
-  ] as AnyMachine
+  const textOf = (name: string): string => emitModule(program.modules.get(name) as TModule, program, { types: false })
+  const changed = link({ textOf, libraries: imports })(mutant.machine.module)[mutant.machine.name] as AnyMachine
   const shipped = await shippedSpec()
   return name => (name === changed.name ? changed : shipped(name))
 }
