@@ -46,7 +46,7 @@ import { satellitesLive } from './satellites/suite.ts'
 import { sequences, sequencesLive } from './sequences/suite.ts'
 import { services } from './services/suite.ts'
 import { simulationMutants } from './simulation/mutants-suite.ts'
-import { simulation } from './simulation/suite.ts'
+import { simulation, simulationGate } from './simulation/suite.ts'
 import { sites } from './sites/suite.ts'
 import { soak } from './soak/suite.ts'
 import { spin } from './spin/suite.ts'
@@ -102,6 +102,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   policy,
   survival,
   simulation,
+  'simulation-gate': simulationGate,
   'simulation-mutants': simulationMutants,
   'policy-random': policyRandom,
   'policy-tables': policyTables,

@@ -685,7 +685,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '590bb19d221b1df6994b7b8c0403e53731032b8058877037684dc2deddbf478f',
+  hash: 'c23348e3266ef43c0f5b154a2eac8b6f2db3a5188edba4e078b60384633b7a06',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

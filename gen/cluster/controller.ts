@@ -15,7 +15,6 @@ import {
   given,
   has,
   indices,
-  intersect,
   keepKeys,
   keysOf,
   mapValues,
@@ -62,15 +61,14 @@ import {
   type CleanupRequest,
   afterCleanup,
   covers,
-  hidesFailure,
   inactiveAndManagedAgain,
   ownProbesDue,
   replacedAgents,
   resourcesOf,
   withStoppedInDoubt,
-  withoutCleanedUp,
 } from '../cluster/cleanup.ts'
-import { failedPromotions, promotionPauses } from '../cluster/controller/promotion-retries.ts'
+import { type RefusedAction, RefusedActionShape } from '../cluster/controller/activation.ts'
+import { type DigestedStep, digestOfPlan } from '../cluster/controller/plan-digests.ts'
 import { type Call, barredOn } from '../cluster/fence-levels.ts'
 import {
   type FencingOver,
@@ -88,6 +86,22 @@ import {
   type TargetRuns,
   TargetRunsShape,
 } from '../cluster/fencer.ts'
+import {
+  type ActivationRefused,
+  ActivationRefusedShape,
+  type GateView,
+  isActivation,
+  refusalOf,
+} from '../cluster/gate.ts'
+import { recoverableRole } from '../cluster/gate/limits.ts'
+import {
+  type GateMemory,
+  GateMemoryShape,
+  emptyMemory,
+  rememberDoubts,
+  rememberOperation,
+  rememberTransition,
+} from '../cluster/gate/memory.ts'
 import {
   type AllKnowSatellites,
   AllKnowSatellitesShape,
@@ -142,6 +156,8 @@ import {
   type Place,
   type Planned,
   PlannedShape,
+  type PlansDiffer,
+  PlansDifferShape,
   type Proceed,
   ProceedShape,
   type ProtocolAgreed,
@@ -192,19 +208,11 @@ import {
   RouteShape,
   concerns,
   continuations,
-  endsDanglingMigration,
   hasUnfenced,
   isReprobe,
   migratable,
   routesOf,
-  scheduleWithoutDeadlock,
-  stopsOn,
   withMigrationRoute,
-  withReprobes,
-  withSafeMigrations,
-  withTargetsPrepared,
-  withTargetsStoppedLast,
-  withoutOldRoutes,
 } from '../cluster/migration.ts'
 import {
   type NodelistShared,
@@ -225,11 +233,9 @@ import {
   cancelsMonitors,
   emptyHistory,
   failed,
-  historyOf,
   isConfigured,
   isMonitorEntry,
   isNewFailure,
-  isProbe,
   jobFor,
   mayRun,
   mustRecord,
@@ -258,7 +264,15 @@ import {
   isOnline,
   withNodeHistory,
 } from '../cluster/peers.ts'
-import { probesFirst } from '../cluster/probes-first.ts'
+import { type PlanInput, type TransitionPlan, planTransition } from '../cluster/planner.ts'
+import { pauseOn } from '../cluster/planner/promotions.ts'
+import {
+  type Replan,
+  monitorCancelled,
+  replansAtRefusal,
+  replansAtResult,
+  replansAtStep,
+} from '../cluster/planner/replanning.ts'
 import {
   type StepIndex,
   StepIndexShape,
@@ -276,89 +290,42 @@ import {
   doubtfulSurvivors,
   fencedSurvivors,
   isSurvivor,
-  probingBeforeUnfencing,
-  stoppingSurvivorsFirst,
   unfencingFirst,
-  unfencingOnlyWithQuorum,
   withProbeFirst,
-  withoutEarlyUnfencing,
   withoutProbeFirst,
 } from '../cluster/rejoining.ts'
 import { comparisonsDue } from '../cluster/reload.ts'
-import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
 import type { Directive } from '../cluster/remote-messages.ts'
 import { changesPromotionScores, hostsWithChanges, restartsUnderWay } from '../cluster/restarts.ts'
 import { rosterOf } from '../cluster/roster.ts'
-import {
-  cleanupEndsLock,
-  datedAt,
-  expiredAt,
-  expiriesOf,
-  locksAfter,
-  locksInForce,
-  withLocks,
-} from '../cluster/shutdown-locks.ts'
+import { cleanupEndsLock, datedAt, expiredAt, expiriesOf } from '../cluster/shutdown-locks.ts'
 import {
   type Deed,
   type Step,
   StepShape,
-  canonicalSteps,
-  clearingsIn,
   fencingIn,
   hostOf,
-  isOfPromotable,
   isUnblocked,
-  mayEnablePromotion,
-  probedResource,
-  promotingAfterProbes,
   readySteps,
   runScheduler,
-  startsAfterFailure,
-  startsBesidePromoted,
-  stopsSurplusInstance,
   taskOf,
   unabortable,
   withHostsRemapped,
   withPredecessors,
-  withoutDoubtfulStarts,
+  withSuccessors,
 } from '../cluster/steps.ts'
-import {
-  afterOpposites,
-  assumingActive,
-  assumingPromoted,
-  fencingMembersFirst,
-  handsOver,
-  handsOverByFencing,
-  isVacated,
-  mayRunWithoutTicket,
-  underDeadman,
-  urgentSteps,
-  withoutStartupFencing,
-  withoutTicket,
-  withoutWaitingStarts,
-} from '../cluster/ticket-loss.ts'
-import {
-  backOffProtocol,
-  demotedProbeProtocol,
-  fencedOppositeProtocol,
-  identityProtocol,
-  keepsPromotedProtocol,
-  membersFirstProtocol,
-  notifiesOnceProtocol,
-  oppositesProtocol,
-  protocolVersion,
-  reloadFollowsProtocol,
-  timelyExpiryProtocol,
-  unfencingProtocol,
-} from '../cluster/versions.ts'
+import { isVacated, mayRunWithoutTicket, underDeadman, withoutTicket } from '../cluster/ticket-loss.ts'
+import { gateProtocol, identityProtocol, protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
 import type { Cib, History, Outcome } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
-import type { Work_ } from '../policy/state.ts'
+import { stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
 import {
   type Regular,
   RegularShape,
+  type RenewRing,
+  RenewRingShape,
   type Ring,
   RingShape,
   type Transitional,
@@ -385,13 +352,15 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  *
  * - `status-exchange`: rebuilds the status on a new ring.
  * - `results`: records the results of operations and fencing.
- * - `promotion-retries`: repeats a failed promotion, with growing pauses.
+ * - `replanning`: plans again when `cluster/planner` says so.
+ * - `activation`: passes each start, promotion and migration through `cluster/gate`.
+ * - `plan-digests`: verifies that all members have the same plan.
  * - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
  * - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
  * - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
  * - `shutdown`: shuts a node down cleanly.
  * - `time`: agrees on the time for date rules and `failure-timeout`, and keeps the shutdown locks.
- * - `transition`: computes, executes and aborts transitions.
+ * - `transition`: begins, executes and aborts transitions.
  *
  * A normal run:
  *
@@ -399,7 +368,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * 2. Replication gives all members the same configuration (`Synchronized`). Each member multicasts its resource history in `StateReport`.
  * 3. When all reports are delivered, `buildStatus` builds the status from them and enters `Acting`. An absent node is unclean unless a
  * member knows that it shut down or was fenced.
- * 4. `computeTransition` runs the scheduler and converts its graph to `Step`s. `advance` fires each step whose predecessors have
+ * 4. `computeTransition` gets the `Step`s of a transition from the planner. `advance` fires each step whose predecessors have
  * finished, and the node that the step names passes it to its executor (`Execute`).
  * 5. That node multicasts the result (`OperationResult`). Every member records it, finishes the step and fires its successors.
  * 6. A failure or any other unplanned change aborts the transition (`abortTransition`). The next one is computed once the actions in
@@ -426,7 +395,7 @@ const { delay, int, itemAt, max, maxOf, min, replaceAt, round, valueAt } = parti
 
 /**
  * The daemon may exit. Unless the shutdown was clean, `ShutdownEscalated` or `FencedAlive` comes first.
- * (spec/cluster/controller.mu:70)
+ * (spec/cluster/controller.mu:72)
  */
 export type Released = Rec & { readonly kind: 'Released' }
 
@@ -436,6 +405,7 @@ const enough$ = maker<Named>('kind')
 const escalation$ = maker<Named>('kind')
 const nextReading$ = maker<Named>('kind')
 const promotionPause$ = maker<Named>('kind')
+const ringRenewal$ = maker<Named>('kind')
 const Ring$ = maker<Ring>('rep', 'seq')
 const Place$ = maker<Place>('ring', 'index')
 const Replica$ = maker<Replica>('place', 'cluster')
@@ -457,6 +427,7 @@ const ShutdownEscalated$ = maker<ShutdownEscalated>('kind')
 const Drain$ = maker<Drain>('kind')
 const TimeReached$ = maker<CibWord>('kind', 'ring', 'reading')
 const PromotionDue$ = maker<CibWord>('kind')
+const RenewRing$ = maker<RenewRing>('kind')
 const Report$ = maker<Report>(
   'quorate',
   'fresh',
@@ -488,6 +459,13 @@ const Directed$ = maker<Directed>('kind', 'node', 'directive')
 const Carryover$ = maker<Carryover>('time', 'locks')
 const CarriedOver$ = maker<CibWord>('kind', 'ring', 'carryover')
 const ReadClock$ = maker<ReadClock>('kind')
+const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
+const ActivationRefused$ = maker<ActivationRefused>('kind', 'node', 'job', 'refusal')
+const RefusedAction$ = maker<RefusedAction>('node', 'job', 'refusal')
+const NeverQuorate$ = maker<CibWord>('kind', 'ring')
+const DigestedStep$ = maker<DigestedStep>('command', 'after')
+const PlanDigest$ = maker<CibWord>('kind', 'ring', 'digest')
+const PlansDiffer$ = maker<PlansDiffer>('kind', 'node')
 const RemotesSettled$ = maker<RemotesSettled>('kind', 'nodes')
 const RosterIs$ = maker<RosterIs>('kind', 'roster')
 const FencingNeeded$ = maker<FencingNeeded>('kind', 'requests')
@@ -501,6 +479,22 @@ const Barrier$ = maker<Order>('kind')
 const Ask$ = maker<Ask>('kind', 'id', 'order')
 const ForgiveFailures$ = maker<Directive>('kind', 'name')
 const ForgetHistory$ = maker<Directive>('kind', 'name')
+const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory')
+const PlanInput$ = maker<PlanInput>(
+  'cluster',
+  'protocol',
+  'earlier',
+  'urgent',
+  'startingUp',
+  'hasLeftovers',
+  'unfencingFailed',
+  'rebooting',
+  'inGracePeriod',
+  'doubted',
+  'locks',
+  'pausedPromotions',
+  'memory',
+)
 const Request$ = maker<Request>(
   'name',
   'action',
@@ -528,6 +522,10 @@ export interface ControllerConfig {
    * transition has to wait for.
    */
   readonly window: number
+  /** Whether members compare digests of their plans. Daemons do. Most models compare the replicas themselves. */
+  readonly comparesPlans: boolean
+  /** Whether `Proposal` has an effect. Only the checks of the gate set this. */
+  readonly takesProposals: boolean
 }
 
 export interface ControllerState {
@@ -639,6 +637,19 @@ export interface ControllerState {
   readonly awaitingTime: boolean
   /** The time at which the next failure of the current transition expires. */
   readonly nextExpiry: number | null
+  /** It lasts until the pause ends, the configuration changes or the recheck interval is over. */
+  readonly pausedPromotions: SortedMap<string, SortedSet<NodeId>>
+  /** This daemon has been in a quorate ring. */
+  readonly hadQuorum: boolean
+  /** The members that have sent `NeverQuorate` on this ring, until it has quorum. */
+  readonly neverQuorate: SortedSet<NodeId>
+  readonly memory: GateMemory
+  /** The steps of the current transition that the gate has refused. */
+  readonly refusals: List<RefusedAction>
+  /** For each other member, the digests that it has yet to send, oldest first. */
+  readonly expectedDigests: SortedMap<NodeId, List<string>>
+  /** The first member whose digest differed. */
+  readonly dissenter: NodeId | null
   readonly armed: SortedSet<Named>
 }
 
@@ -658,6 +669,9 @@ const escalation: Named = escalation$({ kind: 'escalation' })
 const nextReading: Named = nextReading$({ kind: 'nextReading' })
 
 const promotionPause: Named = promotionPause$({ kind: 'promotionPause' })
+
+/** Limits the rate of new rings if the difference persists. */
+const ringRenewal: Named = ringRenewal$({ kind: 'ringRenewal' })
 
 /** The state before `start`. */
 function fresh({ config, self }: ControllerGiven): ControllerState {
@@ -708,6 +722,13 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     carried: emptyMap<NodeId, Carryover>(),
     awaitingTime: false,
     nextExpiry: null,
+    pausedPromotions: emptyMap<string, SortedSet<NodeId>>(),
+    hadQuorum: false,
+    neverQuorate: emptySet<NodeId>(),
+    memory: emptyMemory,
+    refusals: List.of<RefusedAction>(),
+    expectedDigests: emptyMap<NodeId, List<string>>(),
+    dissenter: null,
     armed: emptySet(),
   }
 }
@@ -761,6 +782,13 @@ function copy(state: ControllerState): Open<ControllerState> {
     carried: state.carried,
     awaitingTime: state.awaitingTime,
     nextExpiry: state.nextExpiry,
+    pausedPromotions: state.pausedPromotions,
+    hadQuorum: state.hadQuorum,
+    neverQuorate: state.neverQuorate,
+    memory: state.memory,
+    refusals: state.refusals,
+    expectedDigests: state.expectedDigests,
+    dissenter: state.dissenter,
     armed: state.armed,
   }
 }
@@ -857,6 +885,26 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
     state.nextExpiry = first.nextExpiry
     settled = true
   }
+  if (phase !== 'Acting' && !same(state.pausedPromotions, first.pausedPromotions)) {
+    state.pausedPromotions = first.pausedPromotions
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.memory, first.memory)) {
+    state.memory = first.memory
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.refusals, first.refusals)) {
+    state.refusals = first.refusals
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.expectedDigests, first.expectedDigests)) {
+    state.expectedDigests = first.expectedDigests
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.dissenter, first.dissenter)) {
+    state.dissenter = first.dissenter
+    settled = true
+  }
   return settled
 }
 
@@ -883,6 +931,7 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
         [
           'Brings',
           'CarriedOver',
+          'NeverQuorate',
           'InDoubt',
           'HasQuorum',
           'Ran',
@@ -941,56 +990,57 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .with('nextReading', () => x => onNextReading(x))
     .with('ClockRead', () => (x, { body }) => onClockRead(x, body as ClockRead))
     .with('promotionPause', () => x => onPromotionPause(x))
+    .with('ringRenewal', () => x => onRingRenewal(x))
     .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:197 */
+/** spec/cluster/controller.mu:203 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:198 */
+/** spec/cluster/controller.mu:204 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(249, probes)
-  state.survived = x.wrote(250, sameBoot)
+  state.inherited = x.wrote(224, probes)
+  state.survived = x.wrote(225, sameBoot)
 }
 
-/** spec/cluster/controller.mu:202 */
+/** spec/cluster/controller.mu:208 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(251, alter(state.replica, { cluster }))
+  state.replica = x.wrote(226, alter(state.replica, { cluster }))
 }
 
 /**
  * In a transitional configuration members may deliver different messages, so the replica must not be advanced any further.
- * (spec/cluster/controller/status-exchange.mu:24)
+ * (spec/cluster/controller/status-exchange.mu:25)
  */
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(252, emptySet<NodeId>())
+  state.members = x.wrote(227, emptySet<NodeId>())
 }
 
-/** spec/cluster/controller/status-exchange.mu:29 */
+/** spec/cluster/controller/status-exchange.mu:30 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(253, installed)
-  state.members = x.wrote(254, all)
+  state.ring = x.wrote(228, installed)
+  state.members = x.wrote(229, all)
 }
 
 /**
  * Any migratable resource may have been migrating when the last ring ended, so it is added to `doubted` and probed again. If the CIB
  * has satellites, the report waits until all members are known to support them (`SatellitesSupported`).
- * (spec/cluster/controller/status-exchange.mu:45)
+ * (spec/cluster/controller/status-exchange.mu:47)
  */
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    255,
+    230,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -998,66 +1048,66 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(256, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(231, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:51 */
+/** spec/cluster/controller/status-exchange.mu:53 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(257, !established)) {
-    state.seen = x.wrote(258, emptyMap<NodeId, number>())
+  if (x.asked(232, !established)) {
+    state.seen = x.wrote(233, emptyMap<NodeId, number>())
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:55 */
+/** spec/cluster/controller/status-exchange.mu:57 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(259, true)
+  state.resetUnproven = x.wrote(234, true)
 }
 
-/** spec/cluster/controller/status-exchange.mu:57 */
+/** spec/cluster/controller/status-exchange.mu:59 */
 function onAllKnowSatellites(x: ControllerWork): void {
   sendStatusReport(x)
 }
 
-/** spec/cluster/controller/status-exchange.mu:134 */
+/** spec/cluster/controller/status-exchange.mu:137 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(260, now !== state.quorate)) return x.refuse(260) // the value is unchanged
-  state.quorate = x.wrote(261, now)
-  if (x.asked(262, has(keysOf(state.reports), self))) {
+  if (!x.asked(235, now !== state.quorate)) return x.refuse(235) // the value is unchanged
+  state.quorate = x.wrote(236, now)
+  if (x.asked(237, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
 
-/** spec/cluster/controller/status-exchange.mu:195 */
+/** spec/cluster/controller/status-exchange.mu:203 */
 function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    263,
-    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:196:18'),
-  )) return x.refuse(263)
+    238,
+    self === min(state.members, 'spec/cluster/controller/status-exchange.mu:204:18'),
+  )) return x.refuse(238)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:207)
+ * (spec/cluster/controller.mu:213)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(264, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(265, put(state.reports, from2, report))
-        if (x.asked(266, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(239, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(240, put(state.reports, from2, report))
+        if (x.asked(241, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(267, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(242, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1065,38 +1115,45 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(268, same(theirs2, state.ring))) {
-        state.carried = x.wrote(269, put(state.carried, from2, carryover))
+      if (x.asked(243, same(theirs2, state.ring))) {
+        state.carried = x.wrote(244, put(state.carried, from2, carryover))
+        break matched
+      }
+    }
+    if (msg.kind === 'NeverQuorate') {
+      const { ring: theirs3 } = msg
+      if (x.asked(245, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(246, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
-      const { ring: theirs3, resources } = msg
-      if (x.asked(270, same(theirs3, state.ring))) {
-        state.doubts = x.wrote(271, union(state.doubts, resources))
+      const { ring: theirs4, resources } = msg
+      if (x.asked(247, same(theirs4, state.ring))) {
+        state.doubts = x.wrote(248, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(272, has(keysOf(state.reports), from2))) {
+      if (x.asked(249, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          273,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '216:53'), { quorate: now })),
+          250,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '223:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(274, has(keysOf(state.reports), from2))) {
+      if (x.asked(251, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          275,
+          252,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '217:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '218:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '224:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '225:9').own, job, ending),
             }),
           ),
         )
@@ -1105,18 +1162,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(276, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(253, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          277,
+          254,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '223:9'), {
+            alter(valueAt(state.reports, from2, '230:9'), {
               absences: put(
-                valueAt(state.reports, from2, '223:9').absences,
+                valueAt(state.reports, from2, '230:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '223:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '230:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1124,23 +1181,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(278, from2 === self)) {
-          state.fenced = x.wrote(279, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(255, from2 === self)) {
+          state.fenced = x.wrote(256, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
-      const { ring: theirs4, node: node2 } = msg
-      if (x.asked(280, same(theirs4, state.ring))) {
+      const { ring: theirs5, node: node2 } = msg
+      if (x.asked(257, same(theirs5, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
-      const { ring: theirs5, fencer } = msg
-      if (x.asked(281, same(theirs5, state.ring))) {
-        if (x.asked(282, fencer === self)) {
+      const { ring: theirs6, fencer } = msg
+      if (x.asked(258, same(theirs6, state.ring))) {
+        if (x.asked(259, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1148,7 +1205,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(283, has(keysOf(state.reports), from2))) {
+      if (x.asked(260, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1167,7 +1224,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:237)
+ * (spec/cluster/controller.mu:244)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1179,21 +1236,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(284, done2)) {
+      if (x.asked(261, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node2, done: done3 } = msg
-      if (x.asked(285, done3)) {
+      if (x.asked(262, done3)) {
         recordUnfenced(x, node2)
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(286, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(287, true)
+      if (x.asked(263, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(264, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1205,10 +1262,10 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(288, has(keysOf(state.reports), from2))) {
+      if (x.asked(265, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          289,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '248:9'), { quorate: now })),
+          266,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '255:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
@@ -1216,15 +1273,15 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs, node: node3 } = msg
-      if (x.asked(290, same(theirs, state.ring))) {
+      if (x.asked(267, same(theirs, state.ring))) {
         answerReboot(x, node3, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(291, same(theirs2, state.ring))) {
-        if (x.asked(292, fencer === self)) {
+      if (x.asked(268, same(theirs2, state.ring))) {
+        if (x.asked(269, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1232,7 +1289,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'RebootOver') {
       const { node: node4 } = msg
-      if (x.asked(293, has(keysOf(state.reports), from2))) {
+      if (x.asked(270, has(keysOf(state.reports), from2))) {
         endReboot(x, node4, from2)
         break matched
       }
@@ -1240,13 +1297,14 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        294,
+        271,
         size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2) || isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
+        state.pausedPromotions = x.wrote(272, emptyMap<string, SortedSet<NodeId>>())
       }
       state.replica = x.wrote(
-        295,
+        273,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1255,18 +1313,32 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(296, same(theirs3, state.ring))) {
+      if (x.asked(274, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
     }
     if (msg.kind === 'PromotionDue') {
-      state.partial = x.wrote(297, true)
+      endPause(x)
+      break matched
+    }
+    if (msg.kind === 'PlanDigest') {
+      const { ring: theirs4, digest } = msg
+      if (x.asked(275, same(theirs4, state.ring))) {
+        compareDigest(x, from2, digest)
+        return
+        break matched
+      }
+    }
+    if (msg.kind === 'Proposal') {
+      const { node: node5, job: job2 } = msg
+      takeProposal(x, node5, job2)
+      return
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(298, false)
-      state.fresh = x.wrote(299, false)
+      state.waits = x.wrote(276, false)
+      state.fresh = x.wrote(277, false)
       break matched
     }
     {
@@ -1279,67 +1351,67 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:121)
+ * (spec/cluster/controller/results.mu:104)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    300,
+    278,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(300)
-  state.own = x.wrote(301, afterResult(x, state.own, job, ending))
+  )) return x.refuse(278)
+  state.own = x.wrote(279, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:137)
+ * (spec/cluster/controller/results.mu:120)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(302, done2 && action !== 'on')) {
-    state.fenced = x.wrote(303, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(280, done2 && action !== 'on')) {
+    state.fenced = x.wrote(281, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(304, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(282, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(305, has(state.rebooting, node) && has(state.members, node))) return x.refuse(305)
+  if (!x.asked(283, has(state.rebooting, node) && has(state.members, node))) return x.refuse(283)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(306, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(284, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(307, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(285, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:285)
+ * (spec/cluster/controller.mu:301)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(308, size(state.members) !== 0 && self === min(state.members, '286:36'))) return x.refuse(308)
+  if (!x.asked(286, size(state.members) !== 0 && self === min(state.members, '302:36'))) return x.refuse(286)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:289 */
+/** spec/cluster/controller.mu:305 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1359,7 +1431,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(309, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(287, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1370,21 +1442,21 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(310, !has(online(x), node2))) {
+      if (x.asked(288, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(311, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(289, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(312, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(290, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1404,7 +1476,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(313, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(291, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1412,16 +1484,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:83 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(314, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(292, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    315,
+    293,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(316, state.phase === 'Acting')) {
+  if (x.asked(294, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1429,18 +1501,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:89 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(317, !same(written, state.attributes))) return x.refuse(317) // nothing has changed
+  if (!x.asked(295, !same(written, state.attributes))) return x.refuse(295) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(318, written)
+  state.attributes = x.wrote(296, written)
   // the first transition on this ring will use them
-  if (!x.asked(319, state.phase === 'Acting')) return x.refuse(319)
+  if (!x.asked(297, state.phase === 'Acting')) return x.refuse(297)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(320, completing)
+  state.restarting = x.wrote(298, completing)
   afterEvent(x)
 }
 
@@ -1453,21 +1525,21 @@ function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): 
 /**
  * The satellite's report includes the outcome of the actions that were in flight. The satellite no longer needs to be fenced, so its
  * fencing steps are finished and the request to fence it is withdrawn.
- * (spec/cluster/controller/satellites.mu:45)
+ * (spec/cluster/controller/satellites.mu:47)
  */
 function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): void {
   const { state } = x
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:46:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:48:13')
   state.replica = x.wrote(
-    321,
+    299,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:47:46'), theirs),
-            'spec/cluster/controller/satellites.mu:47:5',
+            asOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:49:46'), theirs),
+            'spec/cluster/controller/satellites.mu:49:5',
           ),
         }),
       }),
@@ -1480,31 +1552,34 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(322, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(300, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(323, true)
+  state.held = x.wrote(301, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
 /**
  * The transition stops waiting for the lost satellite's operations in flight (`index.flying`).
- * (spec/cluster/controller/satellites.mu:57)
+ * (spec/cluster/controller/satellites.mu:59)
  */
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(324, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(324)
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:59:13')
+  if (!x.asked(302, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(302)
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:61:13')
+  if (x.asked(303, state.ringProtocol >= gateProtocol)) {
+    setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
+  }
   state.replica = x.wrote(
-    325,
+    304,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:60:44')),
-            'spec/cluster/controller/satellites.mu:60:5',
+            asLost(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:66:44')),
+            'spec/cluster/controller/satellites.mu:66:5',
           ),
         }),
       }),
@@ -1512,12 +1587,12 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      326,
+      305,
       hostOf(
         valueAt(
           state.steps,
-          min(ids, 'spec/cluster/controller/satellites.mu:62:23'),
-          'spec/cluster/controller/satellites.mu:62:17',
+          min(ids, 'spec/cluster/controller/satellites.mu:68:23'),
+          'spec/cluster/controller/satellites.mu:68:17',
         ),
       ) ===
         h,
@@ -1525,33 +1600,33 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(327, true)
+  state.held = x.wrote(306, true)
   abortTransition(x, 'a satellite was lost')
 }
 
 /**
  * Stores on disk that these satellites may start resources on this ring, which invalidates any older belief that they are clean.
- * (spec/cluster/controller/satellites.mu:69)
+ * (spec/cluster/controller/satellites.mu:75)
  */
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    328,
+    307,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    329,
+    308,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
 
-/** spec/cluster/controller/satellites.mu:74 */
+/** spec/cluster/controller/satellites.mu:80 */
 function onRemoteRan(x: ControllerWork, { node, job, ending }: RemoteRan): void {
   recordResult(x, node, job, ending)
   afterEvent(x)
 }
 
-/** spec/cluster/controller/satellites.mu:79 */
+/** spec/cluster/controller/satellites.mu:85 */
 function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
   beginShutdown(x, node)
   afterEvent(x)
@@ -1559,24 +1634,24 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 
 /**
  * Resumes transitions. `without` lists the satellites that are still in their grace period, and actions that depend on them wait.
- * (spec/cluster/controller/satellites.mu:85)
+ * (spec/cluster/controller/satellites.mu:91)
  */
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(330, state.held || !same(without2, state.unheard))) return x.refuse(330)
-  if (x.asked(331, !same(without2, state.unheard))) {
+  if (!x.asked(309, state.held || !same(without2, state.unheard))) return x.refuse(309)
+  if (x.asked(310, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(332, false)
-  state.unheard = x.wrote(333, without2)
+  state.held = x.wrote(311, false)
+  state.unheard = x.wrote(312, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(334, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(334) // the request is not a shutdown
+  if (!x.asked(313, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(313) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1589,7 +1664,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(335, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(314, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1602,29 +1677,29 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(336, id === shutdownBarrierId)) return x.refuse(336) // the answer is for the runtime
+  if (!x.asked(315, id === shutdownBarrierId)) return x.refuse(315) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
 
-/** spec/cluster/controller/time.mu:71 */
+/** spec/cluster/controller/time.mu:69 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(337, state.phase === 'Acting')) {
+  if (x.asked(316, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
 
-/** spec/cluster/controller/time.mu:75 */
+/** spec/cluster/controller/time.mu:73 */
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(338, state.phase === 'Acting' && self === senior(x))) return x.refuse(338)
+  if (!x.asked(317, state.phase === 'Acting' && self === senior(x))) return x.refuse(317)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    339,
+    318,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1632,15 +1707,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )) {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
-  if (x.asked(340, isExpiryDue(x, reading.utc))) {
+  if (x.asked(319, isExpiryDue(x, reading.utc))) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    341,
+    320,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(341)
+  )) return x.refuse(320)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1653,102 +1728,110 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
           min(
             union(
               union(upcoming, expiring),
-              setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:87:54')]),
+              setOf<number>([int(reading.utc + 60, 'spec/cluster/controller/time.mu:85:54')]),
             ),
-            'spec/cluster/controller/time.mu:87:26',
+            'spec/cluster/controller/time.mu:85:26',
           ) -
             reading.utc,
-          'spec/cluster/controller/time.mu:87:26',
+          'spec/cluster/controller/time.mu:85:26',
         ) *
           1000,
-        'spec/cluster/controller/time.mu:87:25',
+        'spec/cluster/controller/time.mu:85:25',
       ),
-      'spec/cluster/controller/time.mu:87:5',
+      'spec/cluster/controller/time.mu:85:5',
     ),
   )
 }
 
-/** spec/cluster/controller/promotion-retries.mu:48 */
+/** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  // a new ring gets a transition anyway
-  if (!x.asked(342, state.phase === 'Acting' && state.ringProtocol >= backOffProtocol)) return x.refuse(342)
+  if (!x.asked(321, state.phase === 'Acting')) return x.refuse(321) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
-/** spec/cluster/controller/transition.mu:38 */
-function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
+/** spec/cluster/controller/plan-digests.mu:45 */
+function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  state.ringProtocol = x.wrote(343, protocol)
+  if (x.asked(322, state.dissenter !== null)) {
+    x.emit(RenewRing$({ kind: 'RenewRing' }))
+  }
 }
 
-/** spec/cluster/controller/status-exchange.mu:35 */
+/** spec/cluster/controller/transition.mu:31 */
+function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
+  const { state } = x
+  state.ringProtocol = x.wrote(323, protocol)
+}
+
+/** spec/cluster/controller/status-exchange.mu:36 */
 function suspend(x: ControllerWork): void {
   const { state } = x
   x.become(0, 'Waiting')
   state.reports = x.wrote(1, emptyMap<NodeId, Report>())
   state.doubts = x.wrote(2, emptySet<string>())
   state.carried = x.wrote(3, emptyMap<NodeId, Carryover>())
+  state.neverQuorate = x.wrote(4, emptySet<NodeId>())
   x.cancel(enough)
 }
 
 /**
  * Multicasts this node's status report for the new ring. It holds this node's resource history (`own`), the last known state of each
  * absent node (`absences`), and the last ring on which each was `seen`. Undelivered results of fencing (`fenced`) are included.
- * (spec/cluster/controller/status-exchange.mu:61)
+ * (spec/cluster/controller/status-exchange.mu:63)
  */
 function sendStatusReport(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(4, size(state.members) !== 0)) return // the ring has ended
+  if (!x.asked(5, size(state.members) !== 0)) return // the ring has ended
   const cluster = state.replica.cluster
   probeInherited(x)
-  if (x.asked(5, state.survived && tracksSurvivors(x))) {
-    state.own = x.wrote(6, asSurvivor(state.own))
+  if (x.asked(6, state.survived && tracksSurvivors(x))) {
+    state.own = x.wrote(7, asSurvivor(state.own))
   }
-  state.survived = x.wrote(7, false)
-  if (x.asked(8, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
-    state.own = x.wrote(9, withProbeFirst(state.own, false))
-    state.resetUnproven = x.wrote(10, false)
+  state.survived = x.wrote(8, false)
+  if (x.asked(9, state.resetUnproven && state.fresh && tracksSurvivors(x))) {
+    state.own = x.wrote(10, withProbeFirst(state.own, false))
+    state.resetUnproven = x.wrote(11, false)
   }
-  if (x.asked(11, state.since === 0 && size(state.members) > 1)) {
-    state.since = x.wrote(12, state.ring.seq)
+  if (x.asked(12, state.since === 0 && size(state.members) > 1)) {
+    state.since = x.wrote(13, state.ring.seq)
   }
   state.seen = x.wrote(
-    13,
+    14,
     merge(state.seen, mapOf<NodeId, number>(state.members.items.map(n => [n, state.ring.seq] as const))),
   )
   for (const h of keepKeys(cluster.hosts, state.fenced).values) {
     state.replica = x.wrote(
-      14,
+      15,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, {
             nodes: replaceAt(
               state.replica.cluster.cib.nodes,
               h,
-              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:74:48')),
-              'spec/cluster/controller/status-exchange.mu:74:7',
+              asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:76:48')),
+              'spec/cluster/controller/status-exchange.mu:76:7',
             ),
           }),
         }),
       }),
     )
   }
-  state.fenced = x.wrote(15, emptySet<NodeId>())
+  state.fenced = x.wrote(16, emptySet<NodeId>())
   const cib = state.replica.cluster.cib
   const returned = setOf<NodeId>(
     pairs(keepKeys(cluster.hosts, state.members)).filter(
-      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:78:74')) &&
+      ([n2, h2]) => isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/status-exchange.mu:80:74')) &&
         tracksSurvivors(x)
     ).map(([n2, h2]) => n2),
   )
   const absences = mapOf<NodeId, Absence>(
     pairs(dropKeys(cluster.hosts, without(state.members, returned))).filter(
-      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:82:13').peer !== null
+      ([n3, h3]) => itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:84:13').peer !== null
     ).map(
       ([n3, h3]) => [
         n3,
-        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:80:20'), get(state.asOf, n3) ?? 0),
+        absenceOf(itemAt(cib.nodes, h3, 'spec/cluster/controller/status-exchange.mu:82:20'), get(state.asOf, n3) ?? 0),
       ] as const
     ),
   )
@@ -1765,13 +1848,14 @@ function sendStatusReport(x: ControllerWork): void {
     absences,
     seen: dropKeys(state.seen, state.members),
   })
-  if (x.asked(16, size(state.doubted) !== 0)) {
+  if (x.asked(17, size(state.doubted) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: InDoubt$({ kind: 'InDoubt', ring: state.ring, resources: state.doubted }),
     }))
   }
   sendCarryover(x)
+  reportIfNeverQuorate(x)
   x.emit(Announce$({ kind: 'Announce', word: Brings$({ kind: 'Brings', ring: state.ring, report: mine }) }))
 }
 
@@ -1779,14 +1863,14 @@ function sendStatusReport(x: ControllerWork): void {
  * `inherited` holds a probe operation (`job`) for each resource that the previous daemon may have left active. This routine runs the
  * probes of resources that were removed or changed while no daemon ran. The scheduler would miss them, because it probes only
  * configured resources, with their current parameters. Action -1 marks an operation that belongs to no transition.
- * (spec/cluster/controller/status-exchange.mu:105)
+ * (spec/cluster/controller/status-exchange.mu:108)
  */
 function probeInherited(x: ControllerWork): void {
   const { state } = x
   for (const [job, changed] of pairs(state.inherited)) {
-    if (x.asked(17, changed || !isConfigured(job, state.replica.cluster.cib))) {
-      state.inherited = x.wrote(18, dropKeys(state.inherited, setOf<Job>([job])))
-      state.own = x.wrote(19, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
+    if (x.asked(18, changed || !isConfigured(job, state.replica.cluster.cib))) {
+      state.inherited = x.wrote(19, dropKeys(state.inherited, setOf<Job>([job])))
+      state.own = x.wrote(20, withOutdatedParameters(withPendingOperation(state.own, job), setOf<string>([job.name])))
       x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
     }
   }
@@ -1794,7 +1878,7 @@ function probeInherited(x: ControllerWork): void {
 
 /**
  * Marks the members that may have been fenced without a reset, and probes the resources that their previous daemons have left.
- * (spec/cluster/controller/status-exchange.mu:116)
+ * (spec/cluster/controller/status-exchange.mu:119)
  */
 function admitSurvivors(x: ControllerWork): void {
   const { self, state } = x
@@ -1803,47 +1887,47 @@ function admitSurvivors(x: ControllerWork): void {
     quorum(x) ? doubtfulSurvivors(state.reports) : emptySet<NodeId>(),
   ).items) {
     state.reports = x.wrote(
-      20,
+      21,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:118:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:121:7'), {
           own: withProbeFirst(
-            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:118:51').own),
+            asSurvivor(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:121:51').own),
             true,
           ),
         }),
       ),
     )
-    if (x.asked(21, n === self)) {
-      state.own = x.wrote(22, withProbeFirst(asSurvivor(state.own), true))
+    if (x.asked(22, n === self)) {
+      state.own = x.wrote(23, withProbeFirst(asSurvivor(state.own), true))
     }
-    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:120:18').unprobed.items) {
+    for (const job of valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:123:18').unprobed.items) {
       state.reports = x.wrote(
-        23,
+        24,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:121:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:124:9'), {
             own: withPendingOperation(
-              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:121:48').own,
+              valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:124:48').own,
               job,
             ),
           }),
         ),
       )
-      if (x.asked(24, n === self)) {
-        state.inherited = x.wrote(25, dropKeys(state.inherited, setOf<Job>([job])))
-        state.own = x.wrote(26, withPendingOperation(state.own, job))
+      if (x.asked(25, n === self)) {
+        state.inherited = x.wrote(26, dropKeys(state.inherited, setOf<Job>([job])))
+        state.own = x.wrote(27, withPendingOperation(state.own, job))
         x.emit(Execute$({ kind: 'Execute', job, action: -1 }))
       }
     }
     state.reports = x.wrote(
-      27,
+      28,
       put(
         state.reports,
         n,
-        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:128:7'), {
+        alter(valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:131:7'), {
           unprobed: emptySet<Job>(),
         }),
       ),
@@ -1853,40 +1937,40 @@ function admitSurvivors(x: ControllerWork): void {
 
 /**
  * Builds the status from the complete set of reports, and starts to act. Every member computes the same result.
- * (spec/cluster/controller/status-exchange.mu:141)
+ * (spec/cluster/controller/status-exchange.mu:144)
  */
 function buildStatus(x: ControllerWork): void {
   const { config, state } = x
-  x.become(28, 'Acting')
-  if (x.asked(29, tracksSurvivors(x))) {
+  x.become(29, 'Acting')
+  if (x.asked(30, tracksSurvivors(x))) {
     admitSurvivors(x)
   }
   let cib: Cib = state.replica.cluster.cib
   for (const [n, h] of pairs(state.replica.cluster.hosts)) {
-    if (x.asked(30, has(state.members, n))) {
+    if (x.asked(31, has(state.members, n))) {
       const node = asOnline(
-        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:147:29'),
-        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:147:43').own,
+        itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:150:29'),
+        valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:150:43').own,
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:148:28').departed
+          valueAt(state.reports, n, 'spec/cluster/controller/status-exchange.mu:151:28').departed
             ? asShutDown(node)
             : node,
-          'spec/cluster/controller/status-exchange.mu:148:9',
+          'spec/cluster/controller/status-exchange.mu:151:9',
         ),
       })
     } else {
       state.seen = x.wrote(
-        31,
+        32,
         put(
           state.seen,
           n,
           max(
             new List<number>(state.reports.values.map(r => get(r.seen, n) ?? 0)),
-            'spec/cluster/controller/status-exchange.mu:150:20',
+            'spec/cluster/controller/status-exchange.mu:153:20',
           ),
         ),
       )
@@ -1895,47 +1979,48 @@ function buildStatus(x: ControllerWork): void {
           cib.nodes,
           h,
           fromAbsences(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:152:11'),
+            itemAt(cib.nodes, h, 'spec/cluster/controller/status-exchange.mu:155:11'),
             new List<Absence>(
               state.reports.values.filter(r2 => has(keysOf(r2.absences), n)).map(
-                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:153:12')
+                r2 => valueAt(r2.absences, n, 'spec/cluster/controller/status-exchange.mu:156:12')
               ),
             ),
-            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:154:11'),
+            valueAt(state.seen, n, 'spec/cluster/controller/status-exchange.mu:157:11'),
           ),
-          'spec/cluster/controller/status-exchange.mu:151:9',
+          'spec/cluster/controller/status-exchange.mu:154:9',
         ),
       })
     }
   }
-  state.asOf = x.wrote(32, state.seen)
-  state.doubted = x.wrote(33, state.doubts)
-  state.doubts = x.wrote(34, emptySet<string>())
+  state.asOf = x.wrote(33, state.seen)
+  state.doubted = x.wrote(34, state.doubts)
+  state.memory = x.wrote(35, rememberDoubts(state.memory, cib, state.doubts, state.members))
+  state.doubts = x.wrote(36, emptySet<string>())
   cib = alter(cib, {
-    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:161:16'),
+    now: maxOf(state.reports.values, r3 => r3.now, [], 'spec/cluster/controller/status-exchange.mu:165:16'),
   })
   cib = alter(cib, { panics: state.reports.values.some(r4 => r4.panics) })
   cib = alter(cib, {
     coordinator: get(
       state.replica.cluster.hosts,
-      min(state.members, 'spec/cluster/controller/status-exchange.mu:163:51'),
+      min(state.members, 'spec/cluster/controller/status-exchange.mu:167:51'),
     ),
   })
   state.replica = x.wrote(
-    35,
+    37,
     Replica$({ place: Place$({ ring: state.ring, index: 0 }), cluster: alter(state.replica.cluster, { cib }) }),
   )
   state.waits = x.wrote(
-    36,
+    38,
     state.reports.values.every(r5 => r5.fresh) && !subset(ringNodesOf(state.replica.cluster), state.members),
   )
-  if (x.asked(37, state.waits)) {
+  if (x.asked(39, state.waits)) {
     x.arm(enough, config.joining)
   } else {
-    state.fresh = x.wrote(38, false)
+    state.fresh = x.wrote(40, false)
   }
   state.reports = x.wrote(
-    39,
+    41,
     mapValues(state.reports, (r6, n2) => withoutConsumedFields(r6, has(keysOf(state.replica.cluster.hosts), n2))),
   )
   adoptCarryover(x)
@@ -1945,42 +2030,44 @@ function buildStatus(x: ControllerWork): void {
 
 /**
  * Writes the ring's quorum to the replica, and aborts the transition. `panics` records that the cluster has had quorum, which
- * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:187)
+ * no-quorum-policy=fence requires before it takes effect. (spec/cluster/controller/status-exchange.mu:191)
  */
 function updateQuorum(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    40,
+    42,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { quorate: quorum(x) }) }),
     }),
   )
-  if (x.asked(41, quorum(x))) {
+  if (x.asked(43, quorum(x))) {
     state.replica = x.wrote(
-      42,
+      44,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { panics: true }) }),
       }),
     )
+    state.hadQuorum = x.wrote(45, true)
+    state.neverQuorate = x.wrote(46, emptySet<NodeId>())
   }
   abortTransition(x, 'the membership or quorum has changed')
   x.emit(Serving$({ kind: 'Serving', quorate: quorum(x) }))
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:276) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:292) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
-    43,
+    47,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '277:56'), now),
-            '277:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '293:56'), now),
+            '293:5',
           ),
         }),
       }),
@@ -1996,9 +2083,9 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   const { self, state } = x
   const h = get(state.replica.cluster.hosts, from2)
   if (h === null) {
-    if (x.asked(44, has(keysOf(state.reports), from2))) {
+    if (x.asked(48, has(keysOf(state.reports), from2))) {
       state.reports = x.wrote(
-        45,
+        49,
         put(
           state.reports,
           from2,
@@ -2016,7 +2103,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
   } else {
     setHostHistory(x, h, afterResult(x, hostHistory(x, h), job, notBackdated(x, job, ending)))
     state.replica = x.wrote(
-      46,
+      50,
       alter(state.replica, {
         cluster: alter(state.replica.cluster, {
           cib: alter(state.replica.cluster.cib, { now: Math.max(state.replica.cluster.cib.now, ending.at) }),
@@ -2029,44 +2116,25 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
       id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:30:52'))
     )
     finish(x, mine)
-    if (x.asked(47, size(mine) !== 0 && !failed(job, ending))) {
+    if (x.asked(51, size(mine) !== 0 && !failed(job, ending))) {
       followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:33:53')))
     }
-    if (x.asked(48, reprobe && foundActive(ending.status, ending.code))) {
+    if (x.asked(52, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
-      if (x.asked(49, from2 === self)) {
-        state.own = x.wrote(50, withOutdatedParameters(state.own, setOf<string>([job.name])))
+      if (x.asked(53, from2 === self)) {
+        state.own = x.wrote(54, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
-    if (x.asked(
-      51,
-      job.task === 'demote' &&
-        historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable' &&
-        !state.steps.values.some(s => stopsOn(s, job, h)),
-    )) {
-      abortTransition(x, 'a demotion has replaced a reload')
+    if (x.asked(55, job.task === 'promote' && failed(job, ending))) {
+      noteFailedPromotion(x, from2, job.name)
     }
-    if (x.asked(
-      52,
-      job.task === 'migrate_from' && historyOf(hostHistory(x, h), job).changedSinceStart === 'Reloadable',
-    )) {
-      if (x.asked(53, state.ringProtocol >= reloadFollowsProtocol)) {
-        state.partial = x.wrote(54, true)
-      } else {
-        abortTransition(x, 'a migration has replaced a reload')
-      }
-    }
-    // its result is not recorded, so another transition would only repeat it
-    if (!x.asked(55, job.task !== 'notify')) return
-    if (x.asked(56, size(mine) === 0 || failed(job, ending) || isProbe(job) && ending.code !== job.expected)) {
-      abortTransition(x, 'an operation had an unexpected result')
-    }
+    arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps))
   }
 }
 
 /**
  * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:65)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:48)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
   const { state } = x
@@ -2078,13 +2146,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       first(
         new List<number>(
           indices(nodes).items.filter(
-            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:68:83').name === route.source
+            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:51:83').name === route.source
           ),
         ),
       ),
     )
     state.lasting = x.wrote(
-      57,
+      56,
       union(
         union(state.lasting, next),
         setOf<number>(
@@ -2095,40 +2163,40 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(58, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
+  if (!x.asked(57, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
-    59,
+    58,
     !pairs(state.steps).some(
       ([id2, s2]) => concerns(s2, names) && (isReprobe(s2) || !reprobe && has(keysOf(state.routes), id2))
     ),
   )) return
-  if (x.asked(60, !state.stale)) {
-    state.doubted = x.wrote(61, without(state.doubted, names))
+  if (x.asked(59, !state.stale)) {
+    state.doubted = x.wrote(60, without(state.doubted, names))
   }
 }
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:82)
+ * (spec/cluster/controller/results.mu:65)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
-  state.fenced = x.wrote(62, without(state.fenced, setOf<NodeId>([node])))
-  if (!x.asked(63, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:85:13')
+  state.fenced = x.wrote(61, without(state.fenced, setOf<NodeId>([node])))
+  if (!x.asked(62, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:68:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
-    64,
+    63,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:87:46')),
-            'spec/cluster/controller/results.mu:87:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:70:46')),
+            'spec/cluster/controller/results.mu:70:5',
           ),
         }),
       }),
@@ -2140,28 +2208,28 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   )
   commandSatellite(x, h, Dismiss$({ kind: 'Dismiss' }))
   const over = setOf<number>(pairs(state.steps).filter(([id, s]) => s.begun && hostOf(s) === h).map(([id, s]) => id))
-  if (x.asked(65, alive || size(over) === 0)) {
+  if (x.asked(64, alive || size(over) === 0)) {
     abortTransition(x, 'a node was fenced unexpectedly or while it was online')
   }
   finish(x, over)
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(66, node === self)) {
+  if (x.asked(65, node === self)) {
     x.emit(FencedAlive$({ kind: 'FencedAlive' }))
     x.emit(Drain$({ kind: 'Drain' }))
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:106) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:89) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
-    67,
+    66,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:107:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:90:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:109:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:92:13')
   finish(
     x,
     setOf<number>(
@@ -2171,20 +2239,20 @@ function recordUnfenced(x: ControllerWork, node: NodeId): void {
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  if (x.asked(68, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
+  if (x.asked(67, tracksSurvivors(x) && isSurvivor(hostHistory(x, h)))) {
     abortTransition(x, 'the graph does not promote an instance again that it restarts for an unfencing')
   }
   setHostHistory(x, h, withUnfencedMark(withoutProbeFirst(hostHistory(x, h))))
   commandSatellite(x, h, MarkUnfenced$({ kind: 'MarkUnfenced' }))
-  if (x.asked(69, node === self)) {
-    state.own = x.wrote(70, withUnfencedMark(withoutProbeFirst(state.own)))
+  if (x.asked(68, node === self)) {
+    state.own = x.wrote(69, withUnfencedMark(withoutProbeFirst(state.own)))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:23 */
 function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { self, state } = x
-  if (x.asked(71, node === self)) {
+  if (x.asked(70, node === self)) {
     x.emit(Announce$({ kind: 'Announce', word: StillRunning$({ kind: 'StillRunning', ring: state.ring, fencer }) }))
   }
 }
@@ -2192,11 +2260,11 @@ function answerReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 /** spec/cluster/controller/reboots.mu:26 */
 function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
   const { state } = x
-  if (x.asked(72, has(nodesBeingRebooted(state.reports), node))) {
+  if (x.asked(71, has(nodesBeingRebooted(state.reports), node))) {
     abortTransition(x, 'a member may run resources again')
   }
   state.reports = x.wrote(
-    73,
+    72,
     put(
       state.reports,
       fencer,
@@ -2237,12 +2305,12 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
   const nodes = only(online(x), n => (cleanup.node ?? n) === n)
   unlockRefreshed(x, cleanup, names)
-  if (x.asked(74, has(nodes, self))) {
-    state.own = x.wrote(75, afterCleanup(state.own, cleanup, names))
+  if (x.asked(73, has(nodes, self))) {
+    state.own = x.wrote(74, afterCleanup(state.own, cleanup, names))
   }
   for (const h of keepKeys(state.replica.cluster.hosts, nodes).values) {
     const cleaned = afterCleanup(hostHistory(x, h), cleanup, names)
-    if (x.asked(76, !same(cleaned, hostHistory(x, h)))) {
+    if (x.asked(75, !same(cleaned, hostHistory(x, h)))) {
       abortTransition(x, 'a resource was cleaned up')
     }
     setHostHistory(x, h, cleaned)
@@ -2267,9 +2335,9 @@ function failResource(x: ControllerWork, resource: string, host: number): void {
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
-  if (!x.asked(77, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
+  if (!x.asked(76, leaving !== has(keysOf(state.vacant), ticket))) return // the value is unchanged
   state.vacant = x.wrote(
-    78,
+    77,
     leaving
       ? merge(state.vacant, mapOf<string, boolean>([[ticket, false]]))
       : dropKeys(state.vacant, setOf<string>([ticket])),
@@ -2286,7 +2354,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   const before2 = state.replica.cluster.cib
   const changed = union(union(edited, datedParameters(before2)), datedParameters(cluster.cib))
   configureOfController(x, cluster, changed)
-  if (!x.asked(79, state.phase === 'Acting')) return // the configuration changes only while the controller acts
+  if (!x.asked(78, state.phase === 'Acting')) return // the configuration changes only while the controller acts
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
@@ -2294,7 +2362,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
-        80,
+        79,
         put(
           state.reports,
           n,
@@ -2324,8 +2392,8 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(81, size(names) !== 0)) return // no resource is in doubt
-  state.own = x.wrote(82, withStoppedInDoubt(state.own, names))
+  if (!x.asked(80, size(names) !== 0)) return // no resource is in doubt
+  state.own = x.wrote(81, withStoppedInDoubt(state.own, names))
   for (const h of keepKeys(state.replica.cluster.hosts, state.members).values) {
     setHostHistory(x, h, withStoppedInDoubt(hostHistory(x, h), names))
   }
@@ -2337,8 +2405,8 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
-  state.own = x.wrote(83, withOutdatedParameters(state.own, changed))
-  state.inherited = x.wrote(84, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
+  state.own = x.wrote(82, withOutdatedParameters(state.own, changed))
+  state.inherited = x.wrote(83, mapValues(state.inherited, (was, job) => was || has(changed, job.name)))
   const before2 = state.replica.cluster
   let cib: Cib = alter(given2.cib, {
     now: before2.cib.now,
@@ -2348,7 +2416,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
   })
   for (const [n, h] of pairs(given2.hosts)) {
     if (x.asked(
-      85,
+      84,
       has(keysOf(before2.hosts), n) &&
         !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:158:58').name),
     )) {
@@ -2368,7 +2436,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           'spec/cluster/controller/requests.mu:160:9',
         ),
       })
-    } else if (x.asked(86, has(keysOf(state.reports), n))) {
+    } else if (x.asked(85, has(keysOf(state.reports), n))) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
@@ -2383,9 +2451,9 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     }
   }
   cib = alter(cib, { coordinator: get(given2.hosts, first(state.members) ?? self) })
-  if (x.asked(87, !same(given2.hosts, before2.hosts))) {
+  if (x.asked(86, !same(given2.hosts, before2.hosts))) {
     state.steps = x.wrote(
-      88,
+      87,
       withHostsRemapped(
         state.steps,
         mapOf<number, number>(
@@ -2395,16 +2463,17 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         ),
       ),
     )
-    state.index = x.wrote(89, indexOf(state.steps))
+    state.index = x.wrote(88, indexOf(state.steps))
   }
   abortTransition(x, 'the configuration has changed')
+  state.pausedPromotions = x.wrote(89, emptyMap<string, SortedSet<NodeId>>())
   state.replica = x.wrote(90, alter(state.replica, { cluster: alter(given2, { cib: atClusterTime(x, cib) }) }))
 }
 
 /**
  * Passes the CIB's satellites to `cluster/remote-nodes`, and suspends transitions until it answers with `Proceed`. `redefined` means
  * that resource parameters have changed, `acting` that this partition may fence, and `wait` is the grace period before a satellite
- * that has not reported is lost. (spec/cluster/controller/satellites.mu:23)
+ * that has not reported is lost. (spec/cluster/controller/satellites.mu:25)
  */
 function awaitSatellites(x: ControllerWork, redefined: boolean): void {
   const { state } = x
@@ -2421,22 +2490,22 @@ function awaitSatellites(x: ControllerWork, redefined: boolean): void {
     satellites,
     unclean: setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:31:58'))
+        ([h2, n2]) => !isClean(itemAt(cib.nodes, h2, 'spec/cluster/controller/satellites.mu:33:58'))
       ).map(([h2, n2]) => n2),
     ),
     acting: quorum(x) || optionsOf(cib).policy === 'Ignore',
-    wait: int(durationValue(settings(x), 'satellite-grace', 20000) * 1, 'spec/cluster/controller/satellites.mu:33:13'),
+    wait: int(durationValue(settings(x), 'satellite-grace', 20000) * 1, 'spec/cluster/controller/satellites.mu:35:13'),
     redefined,
   }))
 }
 
-/** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:39) */
+/** Sends a command to a host if it is a satellite. (spec/cluster/controller/satellites.mu:41) */
 function commandSatellite(x: ControllerWork, host: number, directive: Directive): void {
   const { state } = x
   if (x.asked(94, has(state.remotes, host))) {
     x.emit(Directed$({
       kind: 'Directed',
-      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:40:54'),
+      node: valueAt(state.remotes, host, 'spec/cluster/controller/satellites.mu:42:54'),
       directive,
     }))
   }
@@ -2462,7 +2531,7 @@ function beginShutdown(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/controller/time.mu:45 */
+/** spec/cluster/controller/time.mu:43 */
 function sendCarryover(x: ControllerWork): void {
   const { state } = x
   if (!x.asked(98, state.time !== null || size(state.locks) !== 0)) return // there is nothing to carry over
@@ -2476,7 +2545,7 @@ function sendCarryover(x: ControllerWork): void {
   }))
 }
 
-/** spec/cluster/controller/time.mu:50 */
+/** spec/cluster/controller/time.mu:48 */
 function adoptCarryover(x: ControllerWork): void {
   const { state } = x
   const adopted = get(state.carried, senior(x)) ?? Carryover$({ time: null, locks: emptyMap<string, ShutdownLock>() })
@@ -2492,7 +2561,7 @@ function adoptCarryover(x: ControllerWork): void {
   awaitTime(x, state.replica.cluster.cib)
 }
 
-/** `cib` is, or is about to become, the configuration. (spec/cluster/controller/time.mu:62) */
+/** `cib` is, or is about to become, the configuration. (spec/cluster/controller/time.mu:60) */
 function awaitTime(x: ControllerWork, cib: Cib): void {
   const { state } = x
   // nothing depends on the time
@@ -2501,7 +2570,7 @@ function awaitTime(x: ControllerWork, cib: Cib): void {
   requestReading(x)
 }
 
-/** spec/cluster/controller/time.mu:68 */
+/** spec/cluster/controller/time.mu:66 */
 function requestReading(x: ControllerWork): void {
   const { self } = x
   if (x.asked(105, self === senior(x))) {
@@ -2511,7 +2580,7 @@ function requestReading(x: ControllerWork): void {
 
 /**
  * A rule that changes its truth has the effects of a change of the configuration.
- * (spec/cluster/controller/time.mu:91)
+ * (spec/cluster/controller/time.mu:89)
  */
 function reachTime(x: ControllerWork, reading: LocalTime): void {
   const { state } = x
@@ -2525,37 +2594,21 @@ function reachTime(x: ControllerWork, reading: LocalTime): void {
   }
 }
 
-/**
- * Records the locks of a new transition. If it still had a lock that has now ended, another transition must follow.
- * (spec/cluster/controller/time.mu:114)
- */
-function recordLocks(x: ControllerWork, work: Work_): void {
-  const { state } = x
-  const kept = locksAfter(work, state.replica.cluster.hosts, state.locks)
-  if (x.asked(110, !subset(keysOf(locksInForce(state.replica.cluster, state.locks)), keysOf(kept)))) {
-    state.partial = x.wrote(111, true)
-  }
-  state.locks = x.wrote(112, kept)
-  if (x.asked(113, state.locks.values.some(lock => lock.since === null))) {
-    requestReading(x)
-  }
-}
-
-/** spec/cluster/controller/time.mu:121 */
+/** spec/cluster/controller/time.mu:109 */
 function unlock(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
-  if (!x.asked(114, size(names) !== 0)) return // no lock ends
-  state.locks = x.wrote(115, dropKeys(state.locks, names))
+  if (!x.asked(110, size(names) !== 0)) return // no lock ends
+  state.locks = x.wrote(111, dropKeys(state.locks, names))
   abortTransition(x, 'a shutdown lock has ended')
 }
 
 /**
  * As with `crm_resource --refresh`, a node that is offline has to be named.
- * (spec/cluster/controller/time.mu:128)
+ * (spec/cluster/controller/time.mu:116)
  */
 function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: SortedSet<string> | null): void {
   const { state } = x
-  if (!x.asked(116, size(state.locks) !== 0)) return // no resource is locked
+  if (!x.asked(112, size(state.locks) !== 0)) return // no resource is locked
   unlock(
     x,
     setOf<string>(
@@ -2566,81 +2619,242 @@ function unlockRefreshed(x: ControllerWork, cleanup: CleanupRequest, names: Sort
   )
 }
 
-/**
- * Arranges for the transition that follows the new one, if that may promote an instance.
- * (spec/cluster/controller/promotion-retries.mu:28)
- */
-function planPromotionRetry(x: ControllerWork, cib: Cib, work: Work_): void {
+/** spec/cluster/controller/replanning.mu:15 */
+function arrange(x: ControllerWork, replans: List<Replan>): void {
   const { self, state } = x
-  if (x.asked(117, has(state.armed, promotionPause))) {
+  for (const replan of replans.items) {
+    if (replan.kind === 'ReplanAtOnce') {
+      const { reason } = replan
+      abortTransition(x, reason)
+    } else if (replan.kind === 'ReplanAfterActions') {
+      state.partial = x.wrote(113, true)
+    } else {
+      const { seconds } = replan
+      if (x.asked(
+        114,
+        self === min(state.members, 'spec/cluster/controller/replanning.mu:20:52') && !has(state.armed, promotionPause),
+      )) {
+        x.arm(
+          promotionPause,
+          delay(
+            int(seconds * 1000, 'spec/cluster/controller/replanning.mu:21:31'),
+            'spec/cluster/controller/replanning.mu:21:11',
+          ),
+        )
+      }
+    }
+  }
+}
+
+/**
+ * Replaces the arrangements of the previous plan. Nodes that pause keep their timer, or frequent plans would prolong it for ever.
+ * (spec/cluster/controller/replanning.mu:28)
+ */
+function arrangeAnew(x: ControllerWork, replans: List<Replan>): void {
+  const { state } = x
+  state.partial = x.wrote(115, false)
+  const continues = size(state.pausedPromotions) !== 0 &&
+    replans.items.some(replan => replan.kind === 'ReplanAfterPause')
+  if (x.asked(116, has(state.armed, promotionPause) && !continues)) {
     x.cancel(promotionPause)
   }
-  const counts = setOf<number>(
-    state.steps.values.filter(
-      s => (mayEnablePromotion(s.deed, cib) ||
-        state.ringProtocol >= backOffProtocol && startsAfterFailure(s.deed, cib) && isOfPromotable(s.deed, work)) &&
-        !(state.ringProtocol >= keepsPromotedProtocol && startsBesidePromoted(s.deed, work))
-    ).map(s => failedPromotions(s.deed, cib)),
-  )
-  if (!x.asked(118, size(counts) !== 0)) return // no further transition would promote an instance
-  const pause = itemAt(
-    promotionPauses,
-    min(
-      union(counts, setOf<number>([size(promotionPauses) - 1])),
-      'spec/cluster/controller/promotion-retries.mu:40:33',
+  arrange(x, replans)
+}
+
+/** spec/cluster/controller/replanning.mu:35 */
+function noteFailedPromotion(x: ControllerWork, node: NodeId, name2: string): void {
+  const { state } = x
+  // the promotion is repeated at once
+  if (!x.asked(
+    117,
+    state.ringProtocol >= gateProtocol &&
+      pauseOn(
+        itemAt(
+          state.replica.cluster.cib.nodes,
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/replanning.mu:36:77'),
+          'spec/cluster/controller/replanning.mu:36:51',
+        ),
+        name2,
+      ) >
+        0,
+  )) return
+  state.pausedPromotions = x.wrote(
+    118,
+    put(
+      state.pausedPromotions,
+      name2,
+      union(get(state.pausedPromotions, name2) ?? emptySet<NodeId>(), setOf<NodeId>([node])),
     ),
-    'spec/cluster/controller/promotion-retries.mu:40:17',
   )
-  if (x.asked(119, pause === 0 || state.ringProtocol < backOffProtocol)) {
-    state.partial = x.wrote(120, true)
-  } else if (x.asked(121, self === min(state.members, 'spec/cluster/controller/promotion-retries.mu:43:23'))) {
-    x.arm(
-      promotionPause,
-      delay(
-        int(pause * 1000, 'spec/cluster/controller/promotion-retries.mu:44:30'),
-        'spec/cluster/controller/promotion-retries.mu:44:7',
+}
+
+/** spec/cluster/controller/replanning.mu:45 */
+function endPause(x: ControllerWork): void {
+  const { state } = x
+  state.pausedPromotions = x.wrote(119, emptyMap<string, SortedSet<NodeId>>())
+  arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
+}
+
+/** Whether an operation may begin. `id` is its step, if it has one. (spec/cluster/controller/activation.mu:41) */
+function passGate(x: ControllerWork, host: number, job: Job, route: Route | null, id: number | null): boolean {
+  const { state } = x
+  if (x.asked(
+    120,
+    state.ringProtocol < gateProtocol || !isActivation(job) && !has(state.memory.unverified, job.name),
+  )) {
+    return true
+  }
+  const node = nodeAt(x, host)
+  const target: NodeId = route !== null && job.task === 'migrate_to'
+    ? min(
+        setOf<NodeId>(
+          pairs(state.replica.cluster.hosts).filter(
+            ([n, h]) => itemAt(
+              state.replica.cluster.cib.nodes,
+              h,
+              'spec/cluster/controller/activation.mu:48:57',
+            ).name ===
+              route.target
+          ).map(([n, h]) => n),
+        ),
+        'spec/cluster/controller/activation.mu:48:9',
+      )
+    : node
+  const refusal = isActivation(job) ? refusalOf(gateView(x), node, job, target) : null
+  if (refusal !== null) {
+    x.emit(ActivationRefused$({ kind: 'ActivationRefused', node, job, refusal }))
+    if (id !== null) {
+      dropRefused(x, id, RefusedAction$({ node, job, refusal }))
+    } else {}
+    return false
+  } else {}
+  state.memory = x.wrote(121, rememberOperation(state.memory, state.replica.cluster, job, target))
+  return true
+}
+
+/**
+ * Removes a refused step and those that wait for it. The rest of the transition continues.
+ * (spec/cluster/controller/activation.mu:63)
+ */
+function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
+  const { state } = x
+  state.refusals = x.wrote(122, append(state.refusals, action))
+  state.steps = x.wrote(
+    123,
+    dropKeys(
+      state.steps,
+      only(
+        withSuccessors(state.steps, setOf<number>([id])),
+        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:65:98').begun,
+      ),
+    ),
+  )
+  state.index = x.wrote(124, indexOf(state.steps))
+  arrange(x, replansAtRefusal(state.steps))
+}
+
+/** spec/cluster/controller/activation.mu:70 */
+function reportIfNeverQuorate(x: ControllerWork): void {
+  const { state } = x
+  // the gate does not need to know
+  if (!x.asked(
+    125,
+    state.ringProtocol >= gateProtocol && !state.hadQuorum && recoverableRole(state.replica.cluster.cib) > stopped,
+  )) return
+  x.emit(Announce$({ kind: 'Announce', word: NeverQuorate$({ kind: 'NeverQuorate', ring: state.ring }) }))
+}
+
+/**
+ * Begins an action as if the scheduler had put it at this point of its graph.
+ * (spec/cluster/controller/activation.mu:77)
+ */
+function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
+  const { config, state } = x
+  // no step could begin
+  if (!x.asked(126, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
+  beginOperation(
+    x,
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:79:20'),
+    job,
+    null,
+  )
+}
+
+/** spec/cluster/controller/plan-digests.mu:26 */
+function sendDigest(x: ControllerWork, planned: SortedMap<number, Step>): void {
+  const { config, self, state } = x
+  // no member would compare it
+  if (!x.asked(127, config.comparesPlans && state.ringProtocol >= gateProtocol && size(state.members) > 1)) return
+  const digest = digestOfPlan(mapValues(planned, s => DigestedStep$({ command: s.deed, after: s.after })))
+  state.expectedDigests = x.wrote(
+    128,
+    mapOf<NodeId, List<string>>(
+      without(state.members, setOf<NodeId>([self])).items.map(
+        n => [n, append(get(state.expectedDigests, n) ?? List.of<string>(), digest)] as const
+      ),
+    ),
+  )
+  x.emit(Announce$({ kind: 'Announce', word: PlanDigest$({ kind: 'PlanDigest', ring: state.ring, digest }) }))
+}
+
+/** spec/cluster/controller/plan-digests.mu:33 */
+function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
+  const { self, state } = x
+  if (!x.asked(129, from2 !== self && state.dissenter === null)) return // there is nothing to learn from it
+  if (x.asked(130, first(get(state.expectedDigests, from2) ?? List.of<string>()) === digest)) {
+    state.expectedDigests = x.wrote(
+      131,
+      put(
+        state.expectedDigests,
+        from2,
+        drop(valueAt(state.expectedDigests, from2, 'spec/cluster/controller/plan-digests.mu:36:37'), 1),
       ),
     )
+  } else {
+    state.dissenter = x.wrote(132, from2)
+    abortTransition(x, 'the members have computed different plans')
+    x.emit(PlansDiffer$({ kind: 'PlansDiffer', node: from2 }))
+    x.arm(ringRenewal, 1000)
   }
 }
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:42)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:35)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
-  state.stale = x.wrote(122, true)
-  state.onlyNotified = x.wrote(123, false)
-  state.restarting = x.wrote(124, emptySet<number>())
+  state.stale = x.wrote(133, true)
+  state.onlyNotified = x.wrote(134, false)
+  state.restarting = x.wrote(135, emptySet<number>())
 }
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:49)
+ * (spec/cluster/controller/transition.mu:42)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
   state.replica = x.wrote(
-    125,
+    136,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:50:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:43:28'),
       }),
     }),
   )
   advance(x)
   if (x.asked(
-    126,
+    137,
     !underWay(x) && (state.partial && !awaitsOnlyFencing(x) || idle(x) && state.vacant.values.some(done2 => !done2)),
   )) {
     abortTransition(x, 'another scheduler run is due')
     advance(x)
   }
-  if (x.asked(127, state.nextExpiry !== null && idle(x))) {
+  if (x.asked(138, state.nextExpiry !== null && idle(x))) {
     requestReading(x)
   }
-  if (x.asked(128, size(state.remotes) !== 0 && idle(x))) {
+  if (x.asked(139, size(state.remotes) !== 0 && idle(x))) {
     x.emit(RemotesSettled$({ kind: 'RemotesSettled', nodes: without(online(x), state.members) }))
   }
   let roster: Roster = rosterOf(
@@ -2649,7 +2863,7 @@ function afterEvent(x: ControllerWork): void {
     state.members,
     !state.waits,
   )
-  if (x.asked(129, state.ringProtocol >= identityProtocol)) {
+  if (x.asked(140, state.ringProtocol >= identityProtocol)) {
     roster = alter(roster, { gone: without(roster.gone, roster.active) })
   }
   x.emit(RosterIs$({ kind: 'RosterIs', roster }))
@@ -2657,47 +2871,48 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:80)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:73)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
+  if (!x.asked(141, state.dissenter === null)) return // the status has to be exchanged again
   // the starting cluster still waits for its nodes
-  if (!x.asked(130, !state.waits || hasLeftoverWithoutTicket(x))) return
-  if (x.asked(131, state.stale)) {
+  if (!x.asked(142, !state.waits || hasLeftoverWithoutTicket(x))) return
+  if (x.asked(143, state.stale)) {
     fireUnabortable(x)
   }
-  if (!x.asked(132, !state.held)) return // satellites have yet to report
-  if (!x.asked(133, !state.awaitingTime)) return // the date rules may be outdated
-  if (x.asked(134, state.stale && !underWay(x))) {
+  if (!x.asked(144, !state.held)) return // satellites have yet to report
+  if (!x.asked(145, !state.awaitingTime)) return // the date rules may be outdated
+  if (x.asked(146, state.stale && !underWay(x))) {
     examineResources(x)
   }
-  if (x.asked(135, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
+  if (x.asked(147, state.stale && underWay(x) && mayRunWithoutTicket(state.replica.cluster.cib))) {
     computeTransition(x)
   }
-  for (let turn = 0; x.asked(136, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:87:5')
+  for (let turn = 0; x.asked(148, state.stale && !underWay(x)); turn++) {
+    round(turn, 100, 'spec/cluster/controller/transition.mu:81:5')
     computeTransition(x)
   }
-  if (x.asked(137, state.stale)) {
-    state.due = x.wrote(138, emptySet<number>())
-    state.backlog = x.wrote(139, emptyMap<number, List<number>>())
+  if (x.asked(149, state.stale)) {
+    state.due = x.wrote(150, emptySet<number>())
+    state.backlog = x.wrote(151, emptyMap<number, List<number>>())
   }
-  if (!x.asked(140, !state.stale)) return // actions are in flight
+  if (!x.asked(152, !state.stale)) return // actions are in flight
   for (const h of keysOf(state.backlog).items) {
     refill(x, h)
   }
   let next: List<number> = takeReady(x)
-  for (let turn2 = 0; x.asked(141, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:95:5')
+  for (let turn2 = 0; x.asked(153, size(next) !== 0); turn2++) {
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:89:5')
     for (const id of next.items) {
       admit(x, id)
     }
     next = takeReady(x)
   }
   let actions: SortedMap<number, string> = fencingIn(keepKeys(state.steps, state.index.fences))
-  if (x.asked(142, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
+  if (x.asked(154, size(actions) > 1 && state.ringProtocol >= unfencingProtocol)) {
     const absent = keepKeys(state.replica.cluster.hosts, without(ringNodesOf(state.replica.cluster), state.members))
-    if (x.asked(143, size(absent) >= size(state.members))) {
+    if (x.asked(155, size(absent) >= size(state.members))) {
       actions = unfencingFirst(actions, toSet(valuesOf(absent)))
     }
   }
@@ -2707,7 +2922,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:104:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:98:39')),
         ] as const
       ),
     ),
@@ -2716,7 +2931,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:117)
+ * (spec/cluster/controller/transition.mu:111)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2725,13 +2940,13 @@ function takeReady(x: ControllerWork): List<number> {
       ([id, s]) => isUnblocked(state.steps, s)
     ).map(([id, s]) => id),
   )
-  state.due = x.wrote(144, emptySet<number>())
+  state.due = x.wrote(156, emptySet<number>())
   if (x.asked(
-    145,
+    157,
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:120:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:114:71').begun
       ),
   )) {
     return next
@@ -2739,14 +2954,14 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:129) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:123) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:130:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:124:20').deed)
   matched: {
     if (h !== null) {
-      if (x.asked(146, isFull(x, h))) {
-        state.backlog = x.wrote(147, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
+      if (x.asked(158, isFull(x, h))) {
+        state.backlog = x.wrote(159, put(state.backlog, h, append(get(state.backlog, h) ?? List.of<number>(), id)))
         break matched
       }
     }
@@ -2757,64 +2972,64 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:137) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:131) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:138:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:139:54'))
-  for (let turn = 0; x.asked(148, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:139:5')
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:132:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:133:54'))
+  for (let turn = 0; x.asked(160, size(rest) !== 0 && !isFull(x, host)); turn++) {
+    round(turn, limit, 'spec/cluster/controller/transition.mu:133:5')
     if (x.asked(
-      149,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:141:10')) &&
+      161,
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:141:41'),
-          'spec/cluster/controller/transition.mu:141:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:41'),
+          'spec/cluster/controller/transition.mu:135:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:141:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:63'))
     }
     rest = drop(rest, 1)
   }
   state.backlog = x.wrote(
-    150,
+    162,
     size(rest) === 0
       ? dropKeys(state.backlog, setOf<number>([host]))
       : merge(state.backlog, mapOf<number, List<number>>([[host, rest]])),
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:148) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:142) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
-      151,
+      163,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:150:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:144:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:150:55')) !== 'notify',
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:144:55')) !== 'notify',
     )) {
-      state.onlyNotified = x.wrote(152, false)
+      state.onlyNotified = x.wrote(164, false)
     }
-    state.due = x.wrote(153, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
+    state.due = x.wrote(165, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
-      154,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:154:39')),
+      166,
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:148:39')),
     )
-    state.steps = x.wrote(155, dropKeys(state.steps, setOf<number>([id])))
+    state.steps = x.wrote(167, dropKeys(state.steps, setOf<number>([id])))
   }
 }
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:167)
+ * (spec/cluster/controller/transition.mu:161)
  */
 function fireUnabortable(x: ControllerWork): void {
-  for (let turn = 0; x.asked(156, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:168:5')
+  for (let turn = 0; x.asked(168, size(unblockedLasting(x)) !== 0); turn++) {
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:162:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -2823,7 +3038,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:175)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:169)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -2834,7 +3049,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:180:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:174:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -2845,225 +3060,160 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:188)
+ * (spec/cluster/controller/transition.mu:182)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
-  if (!x.asked(157, !same(requests, state.fencing))) return // it goes on
-  state.fencing = x.wrote(158, requests)
+  if (!x.asked(169, !same(requests, state.fencing))) return // it goes on
+  state.fencing = x.wrote(170, requests)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/**
- * Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
- * `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
- * or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
- * (spec/cluster/controller/transition.mu:212)
- */
+/** spec/cluster/controller/transition.mu:205 */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
-  const urgent = underWay(x) || state.waits
-  const cluster = withLocks(withTransientAttributes(state.replica.cluster, state.attributes), state.locks)
-  const away = toSet(valuesOf(keepKeys(cluster.hosts, state.unheard)))
-  const cib = schedulerInput(x, urgent ? cluster.cib : withoutCleanedUp(cluster.cib), away)
-  const assumed = assumingPromoted(cib)
-  const transition = scheduleWithoutDeadlock(urgent ? assumingActive(assumed) : assumed)
-  const all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
-  const clearings = urgent ? emptyMap<number, Step>() : clearingsIn(all, state.replica.cluster.cib)
-  for (const s of clearings.values) {
-    const it = s.deed
-    if (it.kind === 'Forgives') {
-      const { host: h, name: name2 } = it
-      clearFailCount(x, h, name2)
-    } else {}
-  }
-  if (!x.asked(159, size(clearings) === 0)) return // the scheduler has to run again without these fail counts
-  const demoting = state.ringProtocol >= demotedProbeProtocol
-  const next = urgent ? urgentSteps(all, state.steps, cib) : withoutDoubtfulStarts(all, transition.work, demoting)
-  // nothing is urgent, so the aborted transition keeps its notifications
-  if (!x.asked(
-    160,
-    !urgent || state.waits || pairs(next).some(([id, s2]) => id >= 0 && !same(s2.deed, Passes$({ kind: 'Passes' }))),
-  )) return
-  state.stale = x.wrote(161, false)
-  state.restarting = x.wrote(162, emptySet<number>())
-  state.steps = x.wrote(
-    163,
-    state.ringProtocol >= oppositesProtocol ? withoutWaitingStarts(next, transition.work) : next,
-  )
-  if (x.asked(164, state.waits && state.ringProtocol >= membersFirstProtocol)) {
-    state.steps = x.wrote(165, fencingMembersFirst(state.steps, cib))
-  }
-  if (x.asked(166, state.waits)) {
-    state.steps = x.wrote(167, withoutStartupFencing(state.steps, cib))
-  }
-  if (x.asked(168, size(away) !== 0)) {
-    state.steps = x.wrote(169, independentOf(state.steps, transition.work, away))
-  }
-  if (x.asked(170, state.ringProtocol >= unfencingProtocol)) {
-    state.steps = x.wrote(171, stoppingSurvivorsFirst(unfencingOnlyWithQuorum(state.steps, transition.work), cib))
-  }
-  const count = size(state.steps)
-  if (x.asked(172, state.ringProtocol >= unfencingProtocol)) {
-    state.steps = x.wrote(173, probingBeforeUnfencing(state.steps, cib))
-    if (x.asked(174, urgent)) {
-      state.steps = x.wrote(175, withoutEarlyUnfencing(state.steps, cib))
-    }
-  }
-  if (x.asked(176, !urgent)) {
-    state.steps = x.wrote(
-      177,
-      probesFirst(state.steps, transition.work, probesMayFindActive(x), !state.unfencingFailed),
-    )
-  }
-  state.partial = x.wrote(178, urgent || size(state.steps) < count)
-  const deferred = without(
-    setOf<number>(all.values.map(s3 => s3.action)),
-    setOf<number>(pairs(state.steps).filter(([id2, s4]) => id2 >= 0).map(([id2, s4]) => s4.action)),
-  )
-  if (x.asked(179, size(state.doubted) !== 0)) {
-    state.doubted = x.wrote(180, intersect(state.doubted, setOf<string>(cib.resources.items.map(r => r.name))))
-  }
-  if (x.asked(181, !state.partial)) {
-    state.steps = x.wrote(182, withReprobes(state.steps, transition.work, state.doubted))
-  }
-  if (x.asked(183, !urgent)) {
-    state.steps = x.wrote(184, withTargetsStoppedLast(state.steps, transition.work, state.doubted))
-  }
-  if (x.asked(185, !urgent)) {
-    state.steps = x.wrote(186, withTargetsPrepared(state.steps, transition.work))
-  }
-  state.exposed = x.wrote(187, size(state.doubted) !== 0 && hasUnfenced(all, transition.work))
-  state.index = x.wrote(188, indexOf(state.steps))
-  state.due = x.wrote(189, keysOf(state.steps))
-  state.backlog = x.wrote(190, emptyMap<number, List<number>>())
-  state.routes = x.wrote(191, routesOf(state.steps, transition.work))
-  state.lasting = x.wrote(192, unabortable(state.steps, transition.work))
-  state.delays = x.wrote(
-    193,
-    mapOf<number, number>(
-      transition.work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const),
-    ),
-  )
-  for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(194, put(state.vacant, ticket, !urgent && isVacated(transition.work, all, ticket)))
-    if (x.asked(195, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:263:10') && !done2)) {
-      x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
-    }
-  }
-  if (x.asked(196, handsOver(transition.work, state.steps))) {
-    state.partial = x.wrote(197, true)
-  }
-  if (x.asked(198, state.ringProtocol >= fencedOppositeProtocol && handsOverByFencing(transition.work, state.steps))) {
-    state.partial = x.wrote(199, true)
-  }
-  if (x.asked(200, stopsSurplusInstance(transition))) {
-    state.partial = x.wrote(201, true)
-  }
-  if (x.asked(
-    202,
-    state.ringProtocol >= reloadFollowsProtocol && endsDanglingMigration(state.steps, transition.work),
-  )) {
-    state.partial = x.wrote(203, true)
-  }
-  if (x.asked(204, hidesFailure(cluster.cib) && state.steps.values.some(s5 => probedResource(s5) !== null))) {
-    state.partial = x.wrote(205, true)
-  }
-  planPromotionRetry(x, cib, transition.work)
-  if (x.asked(
-    206,
-    state.partial && !urgent && size(state.index.fences) !== 0 && state.ringProtocol >= notifiesOnceProtocol,
-  )) {
-    state.onlyNotified = x.wrote(207, state.steps.values.some(s6 => taskOf(s6) === 'notify'))
-  }
-  if (x.asked(208, !urgent)) {
-    recordLocks(x, transition.work)
-  }
-  if (x.asked(209, state.ringProtocol >= timelyExpiryProtocol)) {
-    state.nextExpiry = x.wrote(210, nextExpiryIn(transition.work))
-  }
-  const h2 = place(x)
-  if (h2 === null) {
-    state.barred = x.wrote(211, setOf<string>(cib.resources.items.map(r2 => r2.name)))
-    if (x.asked(212, size(state.remotes) !== 0)) {
-      x.emit(Planned$({ kind: 'Planned', transition, host: -1, cluster, place: state.replica.place, deferred }))
-    }
+  const input2 = planInput(x)
+  const plan = planTransition(input2)
+  if (x.asked(171, plan.begins)) {
+    state.memory = x.wrote(172, input2.memory)
+    beginTransition(x, plan, input2.urgent)
   } else {
-    state.barred = x.wrote(213, barredOn(transition.work, h2))
-    x.emit(Planned$({ kind: 'Planned', transition, host: h2, cluster, place: state.replica.place, deferred }))
+    for (const s of plan.steps.values) {
+      const it = s.deed
+      if (it.kind === 'Forgives') {
+        const { host: h, name: name2 } = it
+        clearFailCount(x, h, name2)
+      } else {}
+    }
   }
 }
 
+/** spec/cluster/controller/transition.mu:218 */
+function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
+  const { state } = x
+  const work = plan.transition.work
+  sendDigest(x, plan.steps)
+  state.stale = x.wrote(173, false)
+  state.restarting = x.wrote(174, emptySet<number>())
+  state.refusals = x.wrote(175, List.of<RefusedAction>())
+  state.steps = x.wrote(176, plan.steps)
+  state.index = x.wrote(177, indexOf(state.steps))
+  state.due = x.wrote(178, keysOf(state.steps))
+  state.backlog = x.wrote(179, emptyMap<number, List<number>>())
+  state.doubted = x.wrote(180, plan.doubted)
+  state.exposed = x.wrote(181, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(182, routesOf(state.steps, work))
+  state.lasting = x.wrote(183, unabortable(state.steps, work))
+  state.delays = x.wrote(
+    184,
+    mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
+  )
+  for (const [ticket, done2] of pairs(state.vacant)) {
+    state.vacant = x.wrote(185, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
+    if (x.asked(186, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:235:10') && !done2)) {
+      x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
+    }
+  }
+  arrangeAnew(x, plan.replans)
+  state.onlyNotified = x.wrote(187, plan.notifiesOnce)
+  state.locks = x.wrote(188, plan.locks)
+  if (x.asked(189, !urgent && state.locks.values.some(lock => lock.since === null))) {
+    requestReading(x)
+  }
+  state.nextExpiry = x.wrote(190, nextExpiryIn(work))
+  state.barred = x.wrote(
+    191,
+    given(
+      place(x),
+      it =>
+        it === null ? setOf<string>(state.replica.cluster.cib.resources.items.map(r => r.name)) : barredOn(work, it),
+    ),
+  )
+  // this node executes and forwards nothing
+  if (!x.asked(192, place(x) !== null || size(state.remotes) !== 0)) return
+  x.emit(Planned$({
+    kind: 'Planned',
+    transition: plan.transition,
+    host: place(x) ?? -1,
+    cluster: plan.cluster,
+    place: state.replica.place,
+    deferred: plan.deferred,
+  }))
+}
+
 /**
- * Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:318)
+ * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
+ * (spec/cluster/controller/transition.mu:273)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
+  const admitted = passGate(x, h, job, route, id)
+  if (!x.asked(193, admitted)) return // the gate has refused it
+  arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:320:45').action
-  if (x.asked(214, job.task === 'start' && has(state.locks, job.name))) {
-    state.locks = x.wrote(215, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:278:45').action
+  if (x.asked(194, job.task === 'start' && has(state.locks, job.name))) {
+    state.locks = x.wrote(195, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(216, has(state.remotes, h))) {
+  if (x.asked(196, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(217, route !== null)) {
-    state.doubted = x.wrote(218, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(197, route !== null)) {
+    state.doubted = x.wrote(198, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(219, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(199, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        220,
+        200,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:330:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:288:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(221, h === place(x))) return // another node runs it
-  state.own = x.wrote(222, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(223, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(201, h === place(x))) return // another node runs it
+  state.own = x.wrote(202, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(203, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:341)
+ * (spec/cluster/controller/transition.mu:299)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:342:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:300:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:344:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:302:59'))
         : false,
   )
-  if (x.asked(224, hostOf(step) === null || unreachable)) {
+  if (x.asked(204, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(225, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(205, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      226,
+      206,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:351:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:309:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(227, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(207, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3076,16 +3226,14 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(228, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(229, withoutMonitor(state.own, job2))
+      if (!x.asked(208, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(209, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
     if (it2.kind === 'Forgives') {
       const { host: h3, name: name2 } = it2
-      if (x.asked(230, !same(withFailuresCleared(hostHistory(x, h3), name2), hostHistory(x, h3)))) {
-        state.partial = x.wrote(231, true)
-      }
+      arrange(x, replansAtStep(step.deed, hostHistory(x, h3)))
       clearFailCount(x, h3, name2)
       break matched
     }
@@ -3093,17 +3241,27 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(232, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
-      if (x.asked(233, !same(withoutHistory(hostHistory(x, h4), name3), hostHistory(x, h4)))) {
-        state.partial = x.wrote(234, true)
+      if (!x.asked(210, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      arrange(x, replansAtStep(step.deed, hostHistory(x, h4)))
+      if (x.asked(211, !mayBeActive && hostHistory(x, h4).histories.items.some(one2 => one2.name === name3))) {
+        state.memory = x.wrote(
+          212,
+          alter(state.memory, {
+            erased: put(
+              state.memory.erased,
+              name3,
+              union(get(state.memory.erased, name3) ?? emptySet<NodeId>(), setOf<NodeId>([nodeAt(x, h4)])),
+            ),
+          }),
+        )
       }
       deleteHistory(x, h4, name3)
       break matched
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(235, state.exposed)) {
-        if (x.asked(236, h5 === place(x))) {
+      if (x.asked(213, state.exposed)) {
+        if (x.asked(214, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3113,23 +3271,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        237,
+        215,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:383:52')),
-                'spec/cluster/controller/transition.mu:383:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:342:52')),
+                'spec/cluster/controller/transition.mu:342:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(238, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(239, true)
+      if (!x.asked(216, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(217, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -3141,46 +3299,43 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:394 */
+/** spec/cluster/controller/transition.mu:353 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(240, host === place(x))) {
-    state.own = x.wrote(241, withFailuresCleared(state.own, name2))
+  if (x.asked(218, host === place(x))) {
+    state.own = x.wrote(219, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:399 */
+/** spec/cluster/controller/transition.mu:358 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(242, host === place(x))) {
-    state.own = x.wrote(243, withoutHistory(state.own, name2))
+  if (x.asked(220, host === place(x))) {
+    state.own = x.wrote(221, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:407)
+ * (spec/cluster/controller/transition.mu:366)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
-  if (x.asked(244, isProbe(job) && size(monitors) !== 0)) {
-    state.partial = x.wrote(245, true)
-  }
   // no monitor is pending
-  if (!x.asked(246, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(222, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(247, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(223, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
-          state.partial = x.wrote(248, true)
+          arrange(x, List.of<Replan>(monitorCancelled))
           break matched
         }
       }
@@ -3191,19 +3346,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:178) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:184) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:180) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:186) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:182)
+ * (spec/cluster/controller.mu:188)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -3215,29 +3370,29 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:191) */
+/** The cluster properties. (spec/cluster/controller.mu:197) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:193) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:199) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:195 */
+/** spec/cluster/controller.mu:201 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
 
-/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:132) */
+/** Whether `cluster/rejoining` applies. (spec/cluster/controller/status-exchange.mu:135) */
 function tracksSurvivors({ state }: ControllerReading): boolean {
   return state.ringProtocol >= unfencingProtocol && usesUnfencing(state.replica.cluster.cib)
 }
 
 /**
  * Clears the fields of a report that `buildStatus` has consumed. The history of a member that is not `listed` in the CIB is retained,
- * because the member may be added later. (spec/cluster/controller/status-exchange.mu:176)
+ * because the member may be added later. (spec/cluster/controller/status-exchange.mu:180)
  */
 function withoutConsumedFields(report: Report, listed: boolean): Report {
   return alter(report, {
@@ -3249,14 +3404,14 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:274) */
+/** A host's history in the replica. (spec/cluster/controller.mu:290) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '274:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '290:58'))
 }
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:129)
+ * (spec/cluster/controller/results.mu:112)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -3289,13 +3444,13 @@ function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolea
     before2.cib.nodes.items.some(other => other.name === name2 && !isClean(other))
 }
 
-/** The members and the online satellites. (spec/cluster/controller/satellites.mu:18) */
+/** The members and the online satellites. (spec/cluster/controller/satellites.mu:20) */
 function online({ state }: ControllerReading): SortedSet<NodeId> {
   return union(
     state.members,
     setOf<NodeId>(
       pairs(state.remotes).filter(
-        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:18:77'))
+        ([h, n]) => isOnline(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/satellites.mu:20:77'))
       ).map(([h, n]) => n),
     ),
   )
@@ -3309,27 +3464,27 @@ function patience(x: ControllerReading): number {
   )
 }
 
-/** spec/cluster/controller/time.mu:39 */
+/** spec/cluster/controller/time.mu:37 */
 function senior({ self, state }: ControllerReading): NodeId {
   return first(
     new List<NodeId>(
       sortBy(
         keysOf(state.reports).items,
-        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:39:58').since, n],
+        n => [valueAt(state.reports, n, 'spec/cluster/controller/time.mu:37:58').since, n],
       ),
     ),
   ) ??
     self
 }
 
-/** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu:41) */
+/** A CIB with its date rules evaluated at the cluster's time. (spec/cluster/controller/time.mu:39) */
 function atClusterTime({ state }: ControllerReading, cib: Cib): Cib {
   return evaluatedAt(cib, state.time ?? timeOfCompilation)
 }
 
 /**
  * As in Pacemaker, the transition is completed first. Otherwise a short timeout would withdraw the fencing after every failed stop.
- * (spec/cluster/controller/time.mu:103)
+ * (spec/cluster/controller/time.mu:101)
  */
 function isExpiryDue(x: ControllerReading, now: number): boolean {
   const { state } = x
@@ -3338,23 +3493,39 @@ function isExpiryDue(x: ControllerReading, now: number): boolean {
 
 /**
  * Dates a failure no earlier than the cluster's time. If its node's clock is behind, it would otherwise expire before any recovery.
- * (spec/cluster/controller/time.mu:106)
+ * (spec/cluster/controller/time.mu:104)
  */
 function notBackdated({ state }: ControllerReading, job: Job, ending: Ending): Ending {
-  return state.ringProtocol >= timelyExpiryProtocol && failed(job, ending)
-    ? alter(ending, { at: Math.max(ending.at, state.replica.cluster.cib.now) })
-    : ending
+  return failed(job, ending) ? alter(ending, { at: Math.max(ending.at, state.replica.cluster.cib.now) }) : ending
 }
 
-/** spec/cluster/controller/time.mu:132 */
+/** spec/cluster/controller/time.mu:120 */
 function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId): boolean {
   return cleanupEndsLock(cleanup.refresh, cleanup.node === null ? null : cleanup.node === node, has(online(x), node))
+}
+
+/** spec/cluster/controller/activation.mu:30 */
+function nodeAt({ state }: ControllerReading, host: number): NodeId {
+  return min(
+    setOf<NodeId>(pairs(state.replica.cluster.hosts).filter(([n, h]) => h === host).map(([n, h]) => n)),
+    'spec/cluster/controller/activation.mu:30:32',
+  )
+}
+
+/** spec/cluster/controller/activation.mu:32 */
+function gateView({ state }: ControllerReading): GateView {
+  return GateView$({
+    cluster: withTransientAttributes(state.replica.cluster, state.attributes),
+    rebooting: nodesBeingRebooted(state.reports),
+    excused: state.unheard,
+    memory: state.memory,
+  })
 }
 
 /**
  * Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the
  * notifications at once, and withdraw an unfencing that breaks a cycle (see `readySteps`). `UnfencingInCycle`
- * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:73)
+ * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:66)
  */
 function awaitsOnlyFencing({ state }: ControllerReading): boolean {
   return state.onlyNotified && keepKeys(state.steps, state.index.fences).values.some(s => s.begun)
@@ -3362,7 +3533,7 @@ function awaitsOnlyFencing({ state }: ControllerReading): boolean {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:76)
+ * (spec/cluster/controller/transition.mu:69)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -3370,7 +3541,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:108)
+ * (spec/cluster/controller/transition.mu:102)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -3381,71 +3552,53 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:126 */
+/** spec/cluster/controller/transition.mu:120 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:159 */
+/** spec/cluster/controller/transition.mu:153 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:163:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:163:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:157:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:157:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
 }
 
-/**
- * The scheduler's input. The nodes in `away` are satellites in their grace period.
- * (spec/cluster/controller/transition.mu:195)
- */
-function schedulerInput({ state }: ControllerReading, given2: Cib, away: SortedSet<number>): Cib {
-  let cib: Cib = withoutOldRoutes(withSafeMigrations(asLastReported(given2, away)))
-  for (const h of keepKeys(state.replica.cluster.hosts, nodesBeingRebooted(state.reports)).values) {
-    cib = alter(cib, {
-      nodes: replaceAt(
-        cib.nodes,
-        h,
-        withNodeHistory(
-          itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:202:9'),
-          withTransientValue(
-            nodeHistoryOf(itemAt(cib.nodes, h, 'spec/cluster/controller/transition.mu:203:42')),
-            'standby',
-            booleanValue(true),
-          ),
-        ),
-        'spec/cluster/controller/transition.mu:201:7',
-      ),
-    })
-  }
-  return cib
-}
-
-/**
- * Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
- * (spec/cluster/controller/transition.mu:297)
- */
-function probesMayFindActive(x: ControllerReading): boolean {
+/** spec/cluster/controller/transition.mu:188 */
+function planInput(x: ControllerReading): PlanInput {
   const { state } = x
-  return state.reports.values.some(report => size(report.unprobed) !== 0) ||
-    indices(state.replica.cluster.cib.nodes).items.some(
-      h => hostHistory(x, h).histories.items.some(history => history.cleanedUp)
-    )
+  return PlanInput$({
+    cluster: withTransientAttributes(state.replica.cluster, state.attributes),
+    protocol: state.ringProtocol,
+    earlier: state.steps,
+    urgent: underWay(x) || state.waits,
+    startingUp: state.waits,
+    hasLeftovers: state.reports.values.some(report => size(report.unprobed) !== 0),
+    unfencingFailed: state.unfencingFailed,
+    rebooting: nodesBeingRebooted(state.reports),
+    inGracePeriod: state.unheard,
+    doubted: state.doubted,
+    locks: state.locks,
+    pausedPromotions: state.pausedPromotions,
+    memory: rememberTransition(state.memory, state.replica.cluster, state.neverQuorate),
+  })
 }
 
-/** spec/cluster/controller/transition.mu:301 */
+/** spec/cluster/controller/transition.mu:256 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:303:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:258:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:306:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:261:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -3457,7 +3610,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:312)
+ * (spec/cluster/controller/transition.mu:267)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3475,360 +3628,344 @@ const settingsOfController: Settings<ControllerConfig> = {
     { name: 'joining', shape: { kind: 'duration' }, optional: true },
     { name: 'parting', shape: { kind: 'duration' }, optional: true },
     { name: 'window', shape: { kind: 'int' }, optional: true },
+    { name: 'comparesPlans', shape: { kind: 'bool' }, optional: true },
+    { name: 'takesProposals', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     joining: () => 20000,
     parting: () => 15000,
     window: () => 128,
+    comparesPlans: () => false,
+    takesProposals: () => false,
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 36, column: 5, text: 'become Waiting', field: 'phase' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 37, column: 5, text: 'reports := {}', field: 'reports' },
-  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 38, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 4 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 62, column: 10, text: 'members != {}', reason: 'the ring has ended' },
-  /* 5 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 8, text: 'survived and tracksSurvivors()' },
-  /* 6 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 65, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
-  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 66, column: 5, text: 'survived := false', field: 'survived' },
-  /* 8 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
-  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
-  /* 11 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 8, text: 'since == 0 and size(members) > 1' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 43, text: 'since := ring.seq', field: 'since' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 72, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 5, text: 'fenced := {}', field: 'fenced' },
-  /* 16 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 97, column: 8, text: 'doubted != {}' },
-  /* 17 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 107, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 108, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 109, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 118, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 10, text: 'n == self' },
-  /* 22 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 119, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
-  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
-  /* 24 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 12, text: 'n == self' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 123, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
-  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
-  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 128, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 142, column: 5, text: 'become Acting', field: 'phase' },
-  /* 29 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 143, column: 8, text: 'tracksSurvivors()' },
-  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 10, text: 'n in members' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 150, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
-  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 158, column: 5, text: 'asOf := seen', field: 'asOf' },
-  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 159, column: 5, text: 'doubted := doubts', field: 'doubted' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 160, column: 5, text: 'doubts := {}', field: 'doubts' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
-  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 166, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
-  /* 37 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 8, text: 'awaitingNodes' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 167, column: 52, text: 'fresh := false', field: 'fresh' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
-  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 188, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
-  /* 41 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 8, text: 'quorum()' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 189, column: 19, text: 'replica.cluster.cib.panics := true', field: 'replica' },
-  /* 43 */ { kind: 'assign', file, line: 277, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 44 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 22, column: 18, text: 'from in keys(reports)' },
-  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 23, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 27, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 49 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 38, column: 14, text: 'from == self' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 38, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == "demote" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) and no _, s in steps: stopsOn(s, job, Some(h))' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 46, column: 12, text: 'job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 48, column: 14, text: 'ringProtocol >= reloadFollowsProtocol' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 49, column: 13, text: 'partial := true', field: 'partial' },
-  /* 55 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 54, column: 14, text: 'job.task != "notify"', reason: 'its result is not recorded, so another transition would only repeat it' },
-  /* 56 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 56, column: 12, text: 'mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected' },
-  /* 57 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 69, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 74, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 59 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 76, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 60 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 78, column: 8, text: 'not aborted' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 78, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 62 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 83, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 63 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 84, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 64 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 87, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 92, column: 8, text: 'alive or over == {}' },
-  /* 66 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 99, column: 8, text: 'node == self' },
-  /* 67 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 107, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 112, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 69 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 117, column: 8, text: 'node == self' },
-  /* 70 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 117, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
-  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
-  /* 72 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
-  /* 73 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 74 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'self in nodes' },
-  /* 75 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 57, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 76 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 60, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 77 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 79 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 113, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 81 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 129, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 130, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 148, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 84 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 149, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 158, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 164, column: 17, text: 'n in keys(reports)' },
-  /* 87 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 169, column: 8, text: 'given.hosts != before.hosts' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 170, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 171, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 174, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
-  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 25, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
-  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
-  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 28, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 40, column: 8, text: 'host in remotes' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 37, column: 5, text: 'become Waiting', field: 'phase' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 38, column: 5, text: 'reports := {}', field: 'reports' },
+  /* 2 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 39, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 40, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 41, column: 5, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 5 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 64, column: 10, text: 'members != {}', reason: 'the ring has ended' },
+  /* 6 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 8, text: 'survived and tracksSurvivors()' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 67, column: 41, text: 'own := asSurvivor(own)', field: 'own' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 68, column: 5, text: 'survived := false', field: 'survived' },
+  /* 9 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 69, column: 8, text: 'resetUnproven and fresh and tracksSurvivors()' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 70, column: 7, text: 'own := withProbeFirst(own, false)', field: 'own' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 71, column: 7, text: 'resetUnproven := false', field: 'resetUnproven' },
+  /* 12 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 8, text: 'since == 0 and size(members) > 1' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 73, column: 43, text: 'since := ring.seq', field: 'since' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 74, column: 5, text: 'seen := seen + { n: ring.seq for n in members }', field: 'seen' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 76, column: 7, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 16 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 78, column: 5, text: 'fenced := {}', field: 'fenced' },
+  /* 17 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 99, column: 8, text: 'doubted != {}' },
+  /* 18 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 110, column: 10, text: 'changed or not isConfigured(job, replica.cluster.cib)' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 111, column: 9, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 112, column: 9, text: 'own := withOutdatedParameters(withPendingOperation(own, job), { job.name })', field: 'own' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 121, column: 7, text: 'reports[n].own := withProbeFirst(asSurvivor(reports[n].own), true)', field: 'reports' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 10, text: 'n == self' },
+  /* 23 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 122, column: 22, text: 'own := withProbeFirst(asSurvivor(own), true)', field: 'own' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 124, column: 9, text: 'reports[n].own := withPendingOperation(reports[n].own, job)', field: 'reports' },
+  /* 25 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 125, column: 12, text: 'n == self' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 126, column: 11, text: 'inherited := inherited - { job }', field: 'inherited' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 127, column: 11, text: 'own := withPendingOperation(own, job)', field: 'own' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 131, column: 7, text: 'reports[n].unprobed := {}', field: 'reports' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 145, column: 5, text: 'become Acting', field: 'phase' },
+  /* 30 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 146, column: 8, text: 'tracksSurvivors()' },
+  /* 31 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 149, column: 10, text: 'n in members' },
+  /* 32 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 153, column: 9, text: 'seen[n] := max([get(r.seen, n) ?? 0 for _, r in reports])', field: 'seen' },
+  /* 33 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 161, column: 5, text: 'asOf := seen', field: 'asOf' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 162, column: 5, text: 'doubted := doubts', field: 'doubted' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 163, column: 5, text: 'rememberDoubts(memory, cib, doubts, members)', field: 'memory' },
+  /* 36 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 164, column: 5, text: 'doubts := {}', field: 'doubts' },
+  /* 37 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 168, column: 5, text: 'replica := Replica(place: SequenceNumber(ring: ring, index: 0), cluster: replica.cluster with { cib: cib })', field: 'replica' },
+  /* 38 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 170, column: 5, text: 'awaitingNodes := (forall _, r in reports: r.fresh) and not ringNodesOf(replica.cluster) subset members', field: 'waits' },
+  /* 39 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 8, text: 'awaitingNodes' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 171, column: 52, text: 'fresh := false', field: 'fresh' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 172, column: 5, text: 'reports := { n: withoutConsumedFields(r, n in keys(replica.cluster.hosts)) for n, r in reports }', field: 'reports' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 192, column: 5, text: 'replica.cluster.cib.quorate := quorum()', field: 'replica' },
+  /* 43 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 193, column: 8, text: 'quorum()' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
+  /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 195, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
+  /* 47 */ { kind: 'assign', file, line: 293, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 22, column: 18, text: 'from in keys(reports)' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 23, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 27, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 38, column: 14, text: 'from == self' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 38, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 40, column: 12, text: 'job.task == "promote" and failed(job, ending)' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 52, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 57 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 57, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 59, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 61, column: 8, text: 'not aborted' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 61, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 62 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 67, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 70, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 75, column: 8, text: 'alive or over == {}' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 82, column: 8, text: 'node == self' },
+  /* 66 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 90, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 95, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 100, column: 8, text: 'node == self' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 100, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 70 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
+  /* 71 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
+  /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'self in nodes' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 57, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 60, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 113, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 129, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 130, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 148, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 149, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 158, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 164, column: 17, text: 'n in keys(reports)' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 169, column: 8, text: 'given.hosts != before.hosts' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 170, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 171, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 174, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 175, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 91 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
+  /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
+  /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 94 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 42, column: 8, text: 'host in remotes' },
   /* 95 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 24, column: 18, text: 'node == self' },
   /* 96 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 28, column: 14, text: 'node == self', reason: 'another node shuts down' },
   /* 97 */ { kind: 'assign', file: 'spec/cluster/controller/shutdown.mu', line: 29, column: 9, text: 'own := withTransientValue(own, "shutdown", Some(booleanValue(true)))', field: 'own' },
-  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 46, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
-  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 52, column: 5, text: 'time := adopted.time', field: 'time' },
-  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'locks := adopted.locks', field: 'locks' },
-  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 54, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 55, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
-  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 63, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
-  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 64, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
-  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 69, column: 8, text: 'self == senior()' },
-  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'time := Some(now)', field: 'time' },
-  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 94, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
-  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 95, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
-  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 97, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
-  /* 110 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 116, column: 8, text: 'not keys(locksInForce(replica.cluster, locks)) subset keys(kept)' },
-  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 116, column: 75, text: 'partial := true', field: 'partial' },
-  /* 112 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 117, column: 5, text: 'locks := kept', field: 'locks' },
-  /* 113 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 118, column: 8, text: 'exists _, lock in locks: lock.since == None' },
-  /* 114 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 122, column: 10, text: 'names != {}', reason: 'no lock ends' },
-  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 123, column: 5, text: 'locks := locks - names', field: 'locks' },
-  /* 116 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 129, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
-  /* 117 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 29, column: 8, text: 'armed(promotionPause)' },
-  /* 118 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 39, column: 10, text: 'counts != {}', reason: 'no further transition would promote an instance' },
-  /* 119 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 41, column: 8, text: 'pause == 0 or ringProtocol < backOffProtocol' },
-  /* 120 */ { kind: 'assign', file: 'spec/cluster/controller/promotion-retries.mu', line: 42, column: 7, text: 'partial := true', field: 'partial' },
-  /* 121 */ { kind: 'if', file: 'spec/cluster/controller/promotion-retries.mu', line: 43, column: 15, text: 'self == min(members)' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 45, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 125 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 50, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 126 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 53, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 127 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 57, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 128 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 58, column: 8, text: 'remotes != {} and idle()' },
-  /* 129 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 66, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 130 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 81, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 131 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 82, column: 8, text: 'aborted' },
-  /* 132 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 83, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 133 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 84, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 134 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 85, column: 8, text: 'aborted and not underWay()' },
-  /* 135 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 86, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 136 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 87, column: 11, text: 'aborted and not underWay()' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 88, column: 8, text: 'aborted' },
-  /* 138 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 89, column: 7, text: 'due := {}', field: 'due' },
-  /* 139 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 90, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 140 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 92, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 141 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 95, column: 11, text: 'next != []' },
-  /* 142 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 100, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 102, column: 10, text: 'size(absent) >= size(members)' },
-  /* 144 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 119, column: 5, text: 'due := {}', field: 'due' },
-  /* 145 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 120, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 146 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 131, column: 21, text: 'isFull(h)' },
-  /* 147 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 131, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 148 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 139, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 141, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 144, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 151 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 150, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
-  /* 152 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 151, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 153 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 153, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 154 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 154, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 155 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 155, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 156 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 168, column: 11, text: 'unblockedLasting() != {}' },
-  /* 157 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 189, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 158 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 190, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 159 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 224, column: 10, text: 'clearings == {}', reason: 'the scheduler has to run again without these fail counts' },
-  /* 160 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 227, column: 10, text: 'not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction', reason: 'nothing is urgent, so the aborted transition keeps its notifications' },
-  /* 161 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 163 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 5, text: 'steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next', field: 'steps' },
-  /* 164 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 232, column: 8, text: 'awaitingNodes and ringProtocol >= membersFirstProtocol' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 7, text: 'steps := fencingMembersFirst(steps, cib)', field: 'steps' },
-  /* 166 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 235, column: 8, text: 'awaitingNodes' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 24, text: 'steps := withoutStartupFencing(steps, cib)', field: 'steps' },
-  /* 168 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 236, column: 8, text: 'away != {}' },
-  /* 169 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 21, text: 'steps := independentOf(steps, transition.work, away)', field: 'steps' },
-  /* 170 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 237, column: 8, text: 'ringProtocol >= unfencingProtocol' },
-  /* 171 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 7, text: 'steps := stoppingSurvivorsFirst(unfencingOnlyWithQuorum(steps, transition.work), cib)', field: 'steps' },
-  /* 172 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'ringProtocol >= unfencingProtocol' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 7, text: 'steps := probingBeforeUnfencing(steps, cib)', field: 'steps' },
-  /* 174 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 243, column: 10, text: 'urgent' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 19, text: 'steps := withoutEarlyUnfencing(steps, cib)', field: 'steps' },
-  /* 176 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 245, column: 8, text: 'not urgent' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 246, column: 7, text: 'steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)', field: 'steps' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 248, column: 5, text: 'partial := urgent or size(steps) < count', field: 'partial' },
-  /* 179 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 250, column: 8, text: 'doubted != {}' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 24, text: 'doubted := doubted & { r.name for r in cib.resources }', field: 'doubted' },
-  /* 181 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 251, column: 8, text: 'not partial' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 251, column: 22, text: 'steps := withReprobes(steps, transition.work, doubted)', field: 'steps' },
-  /* 183 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 252, column: 8, text: 'not urgent' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 21, text: 'steps := withTargetsStoppedLast(steps, transition.work, doubted)', field: 'steps' },
-  /* 185 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 253, column: 8, text: 'not urgent' },
-  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 21, text: 'steps := withTargetsPrepared(steps, transition.work)', field: 'steps' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 254, column: 5, text: 'exposed := doubted != {} and hasUnfenced(all, transition.work)', field: 'exposed' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 255, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 256, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 257, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 258, column: 5, text: 'routes := routesOf(steps, transition.work)', field: 'routes' },
-  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 259, column: 5, text: 'unabortableSteps := unabortable(steps, transition.work)', field: 'lasting' },
-  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 260, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }', field: 'delays' },
-  /* 194 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 262, column: 7, text: 'vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)', field: 'vacant' },
-  /* 195 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 263, column: 10, text: 'vacant[ticket] and not done' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 265, column: 8, text: 'handsOver(transition.work, steps)' },
-  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 265, column: 44, text: 'partial := true', field: 'partial' },
-  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 266, column: 8, text: 'ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps)' },
-  /* 199 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 267, column: 7, text: 'partial := true', field: 'partial' },
-  /* 200 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 269, column: 8, text: 'stopsSurplusInstance(transition)' },
-  /* 201 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 269, column: 43, text: 'partial := true', field: 'partial' },
-  /* 202 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 270, column: 8, text: 'ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work)' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 271, column: 7, text: 'partial := true', field: 'partial' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 273, column: 8, text: 'hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None' },
-  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 274, column: 7, text: 'partial := true', field: 'partial' },
-  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 277, column: 8, text: 'partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 278, column: 7, text: 'onlyNotified := exists _, s in steps: taskOf(s) == "notify"', field: 'onlyNotified' },
-  /* 208 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 280, column: 8, text: 'not urgent' },
-  /* 209 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 281, column: 8, text: 'ringProtocol >= timelyExpiryProtocol' },
-  /* 210 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 281, column: 47, text: 'nextExpiry := nextExpiryIn(transition.work)', field: 'nextExpiry' },
-  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 284, column: 9, text: 'barred := { r.name for r in cib.resources }', field: 'barred' },
-  /* 212 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 285, column: 12, text: 'remotes != {}' },
-  /* 213 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 290, column: 9, text: 'barred := barredOn(transition.work, h)', field: 'barred' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 321, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 324, column: 8, text: 'h in remotes' },
-  /* 217 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 327, column: 8, text: 'route != None' },
-  /* 218 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 327, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 219 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 329, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 220 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 330, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 221 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 333, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 222 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 334, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 335, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 224 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 347, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 225 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 349, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 226 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 351, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 352, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 228 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 359, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 360, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 230 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 365, column: 12, text: 'withFailuresCleared(hostHistory(h), name) != hostHistory(h)' },
-  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 365, column: 74, text: 'partial := true', field: 'partial' },
-  /* 232 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 371, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 374, column: 12, text: 'withoutHistory(hostHistory(h), name) != hostHistory(h)' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 374, column: 69, text: 'partial := true', field: 'partial' },
-  /* 235 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 378, column: 29, text: 'exposed' },
-  /* 236 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 378, column: 43, text: 'Some(h) == place()' },
-  /* 237 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 383, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 385, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 239 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 386, column: 9, text: 'released := true', field: 'released' },
-  /* 240 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 397, column: 8, text: 'Some(host) == place()' },
-  /* 241 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 397, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 242 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 402, column: 8, text: 'Some(host) == place()' },
-  /* 243 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 402, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 244 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 410, column: 8, text: 'isProbe(job) and monitors != []' },
-  /* 245 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 410, column: 42, text: 'partial := true', field: 'partial' },
-  /* 246 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 411, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 247 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 413, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 248 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 415, column: 9, text: 'partial := true', field: 'partial' },
-  /* 249 */ { kind: 'assign', file, line: 199, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 250 */ { kind: 'assign', file, line: 200, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 251 */ { kind: 'assign', file, line: 202, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 252 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 26, column: 5, text: 'members := {}', field: 'members' },
-  /* 253 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 31, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 254 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'members := all', field: 'members' },
-  /* 255 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 46, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 256 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 257 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 8, text: 'not established' },
-  /* 258 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 52, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 259 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 55, column: 22, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 260 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 135, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 261 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 136, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 262 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 137, column: 8, text: 'self in keys(reports)' },
-  /* 263 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 264 */ { kind: 'where', file, line: 209, column: 41, text: 'theirs == ring and from in members' },
-  /* 265 */ { kind: 'assign', file, line: 210, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 266 */ { kind: 'if', file, line: 211, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 267 */ { kind: 'if', file, line: 212, column: 12, text: 'members subset keys(reports)' },
-  /* 268 */ { kind: 'where', file, line: 214, column: 44, text: 'theirs == ring' },
-  /* 269 */ { kind: 'assign', file, line: 214, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 270 */ { kind: 'where', file, line: 215, column: 40, text: 'theirs == ring' },
-  /* 271 */ { kind: 'assign', file, line: 215, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 272 */ { kind: 'where', file, line: 216, column: 28, text: 'from in keys(reports)' },
-  /* 273 */ { kind: 'assign', file, line: 216, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 274 */ { kind: 'where', file, line: 217, column: 42, text: 'from in keys(reports)' },
-  /* 275 */ { kind: 'assign', file, line: 217, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 276 */ { kind: 'where', file, line: 222, column: 35, text: 'done and from in keys(reports)' },
-  /* 277 */ { kind: 'assign', file, line: 223, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 278 */ { kind: 'if', file, line: 224, column: 12, text: 'from == self' },
-  /* 279 */ { kind: 'assign', file, line: 224, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 280 */ { kind: 'where', file, line: 226, column: 42, text: 'theirs == ring' },
-  /* 281 */ { kind: 'where', file, line: 227, column: 42, text: 'theirs == ring' },
-  /* 282 */ { kind: 'if', file, line: 227, column: 63, text: 'fencer == self' },
-  /* 283 */ { kind: 'where', file, line: 230, column: 30, text: 'from in keys(reports)' },
-  /* 284 */ { kind: 'where', file, line: 240, column: 35, text: 'done' },
-  /* 285 */ { kind: 'where', file, line: 241, column: 34, text: 'done' },
-  /* 286 */ { kind: 'where', file, line: 242, column: 28, text: 'not unfencingFailed' },
-  /* 287 */ { kind: 'assign', file, line: 243, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 288 */ { kind: 'where', file, line: 247, column: 28, text: 'from in keys(reports)' },
-  /* 289 */ { kind: 'assign', file, line: 248, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 290 */ { kind: 'where', file, line: 251, column: 42, text: 'theirs == ring' },
-  /* 291 */ { kind: 'where', file, line: 252, column: 42, text: 'theirs == ring' },
-  /* 292 */ { kind: 'if', file, line: 252, column: 63, text: 'fencer == self' },
-  /* 293 */ { kind: 'where', file, line: 255, column: 30, text: 'from in keys(reports)' },
-  /* 294 */ { kind: 'if', file, line: 257, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
-  /* 295 */ { kind: 'assign', file, line: 260, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 296 */ { kind: 'where', file, line: 262, column: 42, text: 'theirs == ring' },
-  /* 297 */ { kind: 'assign', file, line: 263, column: 23, text: 'partial := true', field: 'partial' },
-  /* 298 */ { kind: 'assign', file, line: 265, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 299 */ { kind: 'assign', file, line: 266, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 300 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 122, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 124, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 302 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 138, column: 8, text: 'done and action != "on"' },
-  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 138, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 305 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 306 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 308 */ { kind: 'when', file, line: 286, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 309 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 310 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
-  /* 311 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 312 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 313 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 34, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'phase == Acting' },
-  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 318 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 319 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 320 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 99, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 321 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 47, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 322 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 50, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 58, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 325 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 62, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 64, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 328 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 329 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 71, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 330 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 86, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 331 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 87, column: 8, text: 'without != inGracePeriod' },
-  /* 332 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 90, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 333 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 91, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 334 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 335 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 336 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 337 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 72, column: 8, text: 'phase == Acting' },
-  /* 338 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 76, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 339 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 80, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 340 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 83, column: 8, text: 'isExpiryDue(reading.utc)' },
-  /* 341 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 85, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 342 */ { kind: 'when', file: 'spec/cluster/controller/promotion-retries.mu', line: 49, column: 10, text: 'phase == Acting and ringProtocol >= backOffProtocol', reason: 'a new ring gets a transition anyway' },
-  /* 343 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 38, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 98 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 44, column: 10, text: 'time != None or locks != {}', reason: 'there is nothing to carry over' },
+  /* 99 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 50, column: 5, text: 'time := adopted.time', field: 'time' },
+  /* 100 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 51, column: 5, text: 'locks := adopted.locks', field: 'locks' },
+  /* 101 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 52, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 53, column: 5, text: 'replica.cluster.cib := atClusterTime(replica.cluster.cib)', field: 'replica' },
+  /* 103 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 61, column: 10, text: 'phase == Acting and (calendarOf(cib) != None or locks != {})', reason: 'nothing depends on the time' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 62, column: 5, text: 'awaitingTime := calendarOf(cib) != None', field: 'awaitingTime' },
+  /* 105 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 67, column: 8, text: 'self == senior()' },
+  /* 106 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 91, column: 5, text: 'time := Some(now)', field: 'time' },
+  /* 107 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 92, column: 5, text: 'awaitingTime := false', field: 'awaitingTime' },
+  /* 108 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 93, column: 5, text: 'locks := datedAt(locks, now.utc)', field: 'locks' },
+  /* 109 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 95, column: 8, text: 'isOutdatedAt(replica.cluster.cib, now)' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 110, column: 10, text: 'names != {}', reason: 'no lock ends' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/controller/time.mu', line: 111, column: 5, text: 'locks := locks - names', field: 'locks' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 117, column: 10, text: 'locks != {}', reason: 'no resource is locked' },
+  /* 113 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 19, column: 34, text: 'partial := true', field: 'partial' },
+  /* 114 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 20, column: 44, text: 'self == min(members) and not armed(replanPause)' },
+  /* 115 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 29, column: 5, text: 'partial := false', field: 'partial' },
+  /* 116 */ { kind: 'if', file: 'spec/cluster/controller/replanning.mu', line: 31, column: 8, text: 'armed(replanPause) and not continues' },
+  /* 117 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
+  /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
+  /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 42, column: 8, text: 'ringProtocol < gateProtocol or not isActivation(job) and job.name not in memory.unverified' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 65, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 125 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 71, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
+  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 78, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 127 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 27, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
+  /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 29, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
+  /* 129 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
+  /* 130 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
+  /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 36, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
+  /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 38, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 46, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 50, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'remotes != {} and idle()' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 59, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 74, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 75, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 76, column: 8, text: 'aborted' },
+  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 77, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 78, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'aborted and not underWay()' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 80, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 148 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 81, column: 11, text: 'aborted and not underWay()' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 82, column: 8, text: 'aborted' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 83, column: 7, text: 'due := {}', field: 'due' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 84, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 153 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'next != []' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 94, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 96, column: 10, text: 'size(absent) >= size(members)' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 113, column: 5, text: 'due := {}', field: 'due' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 125, column: 21, text: 'isFull(h)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 125, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 160 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 135, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 138, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 144, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 147, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 168 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 162, column: 11, text: 'unblockedLasting() != {}' },
+  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 183, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'plan.begins' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 5, text: 'steps := plan.steps', field: 'steps' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 235, column: 10, text: 'vacant[ticket] and not done' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 246, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 279, column: 8, text: 'job.task == "start" and job.name in locks' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 282, column: 8, text: 'h in remotes' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 285, column: 8, text: 'route != None' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 285, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 287, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 288, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 291, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 292, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 293, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 305, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 309, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 317, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 331, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 332, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 213 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 337, column: 29, text: 'exposed' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 337, column: 43, text: 'Some(h) == place()' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 342, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 344, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 345, column: 9, text: 'released := true', field: 'released' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 356, column: 8, text: 'Some(host) == place()' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 356, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 361, column: 8, text: 'Some(host) == place()' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 361, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 368, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
+  /* 223 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 370, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 224 */ { kind: 'assign', file, line: 205, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 225 */ { kind: 'assign', file, line: 206, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 226 */ { kind: 'assign', file, line: 208, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'members := {}', field: 'members' },
+  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'members := all', field: 'members' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 50, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 8, text: 'not established' },
+  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 22, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 8, text: 'self in keys(reports)' },
+  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 239 */ { kind: 'where', file, line: 215, column: 41, text: 'theirs == ring and from in members' },
+  /* 240 */ { kind: 'assign', file, line: 216, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 241 */ { kind: 'if', file, line: 217, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 242 */ { kind: 'if', file, line: 218, column: 12, text: 'members subset keys(reports)' },
+  /* 243 */ { kind: 'where', file, line: 220, column: 44, text: 'theirs == ring' },
+  /* 244 */ { kind: 'assign', file, line: 220, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 245 */ { kind: 'where', file, line: 221, column: 34, text: 'theirs == ring' },
+  /* 246 */ { kind: 'assign', file, line: 221, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 247 */ { kind: 'where', file, line: 222, column: 40, text: 'theirs == ring' },
+  /* 248 */ { kind: 'assign', file, line: 222, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 249 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
+  /* 250 */ { kind: 'assign', file, line: 223, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 251 */ { kind: 'where', file, line: 224, column: 42, text: 'from in keys(reports)' },
+  /* 252 */ { kind: 'assign', file, line: 224, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 253 */ { kind: 'where', file, line: 229, column: 35, text: 'done and from in keys(reports)' },
+  /* 254 */ { kind: 'assign', file, line: 230, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 255 */ { kind: 'if', file, line: 231, column: 12, text: 'from == self' },
+  /* 256 */ { kind: 'assign', file, line: 231, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 257 */ { kind: 'where', file, line: 233, column: 42, text: 'theirs == ring' },
+  /* 258 */ { kind: 'where', file, line: 234, column: 42, text: 'theirs == ring' },
+  /* 259 */ { kind: 'if', file, line: 234, column: 63, text: 'fencer == self' },
+  /* 260 */ { kind: 'where', file, line: 237, column: 30, text: 'from in keys(reports)' },
+  /* 261 */ { kind: 'where', file, line: 247, column: 35, text: 'done' },
+  /* 262 */ { kind: 'where', file, line: 248, column: 34, text: 'done' },
+  /* 263 */ { kind: 'where', file, line: 249, column: 28, text: 'not unfencingFailed' },
+  /* 264 */ { kind: 'assign', file, line: 250, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 265 */ { kind: 'where', file, line: 254, column: 28, text: 'from in keys(reports)' },
+  /* 266 */ { kind: 'assign', file, line: 255, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 267 */ { kind: 'where', file, line: 258, column: 42, text: 'theirs == ring' },
+  /* 268 */ { kind: 'where', file, line: 259, column: 42, text: 'theirs == ring' },
+  /* 269 */ { kind: 'if', file, line: 259, column: 63, text: 'fencer == self' },
+  /* 270 */ { kind: 'where', file, line: 262, column: 30, text: 'from in keys(reports)' },
+  /* 271 */ { kind: 'if', file, line: 264, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
+  /* 272 */ { kind: 'assign', file, line: 266, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 273 */ { kind: 'assign', file, line: 268, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 274 */ { kind: 'where', file, line: 270, column: 42, text: 'theirs == ring' },
+  /* 275 */ { kind: 'where', file, line: 272, column: 40, text: 'theirs == ring' },
+  /* 276 */ { kind: 'assign', file, line: 281, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 277 */ { kind: 'assign', file, line: 282, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 105, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 121, column: 8, text: 'done and action != "on"' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 121, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 286 */ { kind: 'when', file, line: 302, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 287 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 288 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
+  /* 289 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 290 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 34, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'phase == Acting' },
+  /* 295 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 99, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 302 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 63, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 68, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 76, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 309 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 8, text: 'without != inGracePeriod' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 96, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 313 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 70, column: 8, text: 'phase == Acting' },
+  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 74, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 81, column: 8, text: 'isExpiryDue(reading.utc)' },
+  /* 320 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 83, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 321 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 46, column: 8, text: 'dissenter != None' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 31, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -3916,13 +4053,30 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     { name: 'carried', shape: { kind: 'map', key: { kind: 'node' }, of: CarryoverShape }, durable: false },
     { name: 'awaitingTime', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     { name: 'nextExpiry', shape: { kind: 'option', of: { kind: 'int' } }, durable: false, phases: ['Acting'] },
+    {
+      name: 'pausedPromotions',
+      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'hadQuorum', shape: { kind: 'bool' }, durable: false },
+    { name: 'neverQuorate', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'memory', shape: GateMemoryShape, durable: false, phases: ['Acting'] },
+    { name: 'refusals', shape: { kind: 'list', of: RefusedActionShape }, durable: false, phases: ['Acting'] },
+    {
+      name: 'expectedDigests',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'list', of: { kind: 'text' } } },
+      durable: false,
+      phases: ['Acting'],
+    },
+    { name: 'dissenter', shape: { kind: 'option', of: { kind: 'node' } }, durable: false, phases: ['Acting'] },
   ],
   fresh,
   react,
   draft: (before, write) => produce<ControllerState, Open<ControllerState>>(before, write),
 }
 
-/** spec/cluster/controller.mu:72 */
+/** spec/cluster/controller.mu:74 */
 export const Controller: Machine<ControllerConfig, ControllerState, {
   hears: Inherited
     | Loaded
@@ -3964,6 +4118,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | Expecting
     | Directed
     | ReadClock
+    | ActivationRefused
+    | PlansDiffer
     | RemotesSettled
     | RosterIs
     | FencingNeeded
@@ -3976,13 +4132,14 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     | FirstCib
     | TargetRuns
     | NodelistShared
-    | Reappeared,
+    | Reappeared
+    | RenewRing,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'a54d502f5761d86821fc608a18e69c37b8d76c81af9cea5b9132ab7068b40693',
+  hash: '3f06b153734980fda45cf7b948f5adec329e36d662520fdb2fd16a650e34c83e',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,
@@ -3991,6 +4148,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     { kind: 'record', name: 'escalation', tag: true, fields: [] },
     { kind: 'record', name: 'nextReading', tag: true, fields: [] },
     { kind: 'record', name: 'promotionPause', tag: true, fields: [] },
+    { kind: 'record', name: 'ringRenewal', tag: true, fields: [] },
   ],
   receives: [],
   hears: [
@@ -4037,6 +4195,8 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     ExpectingShape,
     DirectedShape,
     ReadClockShape,
+    ActivationRefusedShape,
+    PlansDifferShape,
     RemotesSettledShape,
     RosterIsShape,
     FencingNeededShape,
@@ -4050,6 +4210,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
     TargetRunsShape,
     NodelistSharedShape,
     ReappearedShape,
+    RenewRingShape,
   ],
   sites,
   rules,

@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '057e9f664af22e2de1d267bf6447da07666bdef6701872ba525f32e31a39c1b6',
+  hash: '4377ca651fe8abfdcd444a1bdeecffe92546e1f2baba50e84e71767597347408',
   config: settings.fields,
   phases: [],
   state: rules.state,

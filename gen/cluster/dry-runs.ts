@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '31fc019299a376e5dc6ee7b870c85469ac04b08def7ba8b7ff09e738c80c1b05',
+  hash: '455029839d54d0c533d7eea8e5003c9be9c971beb46bfacf1a80580826fd9caa',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '18a2b301e932d17ba1ddd7e40724f22199a3ece9e2be68c146868afeb5b1eae6',
+  hash: 'bbddbcdfdb47628cb60c74134b4f7b0be485ea2456f86aa88769520d8c42704a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'd4ad7145076c88810f77b501ab421cd441f49db69c58876987a73ce3483ac77b',
+  hash: '0419ebb8de87eb19cb9c71108e4969de2eb9f9c8cb097a45021f98f451f4550c',
   config: settings.fields,
   phases: [],
   state: rules.state,

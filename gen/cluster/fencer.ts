@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '5520262cb0c9fb272a90b4f3453b495ee007da1f5db8f76475492a7384256df4',
+  hash: 'd2cfa3e6fa4adc0d861f9b4b596b7a985729f07a6323140d558afca431599445',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'fd314302fc602e7432db26fb423c8c718f10c7c59015f5dde2ec265e96b2c049',
+  hash: '6450c96510ecd517d19c9963ea1be227b1576ee87647c5beaa288f885472db75',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -31,6 +31,7 @@ import {
   type Own,
   awaitsReload,
   historyOf,
+  isActionEntry,
   isObsolete,
   lastAction,
   mayRun,
@@ -79,11 +80,11 @@ import { type Block, type Rule, type Value, boolValue } from '../policy/values.t
  */
 
 const file = 'spec/cluster/migration.mu'
-const { int, itemAt, replaceAt, valueAt } = partialOps(file)
+const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:261)
+ * (spec/cluster/migration.mu:296)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -387,15 +388,73 @@ export function withSafeMigrations(cib: Cib): Cib {
 }
 
 /**
+ * The scheduler would migrate a promoted instance without waiting for its demotion. Pacemaker supports no such migration either.
+ * (spec/cluster/migration.mu:186)
+ */
+export function withoutPromotableMigrations(cib: Cib): Cib {
+  const names = migratable(cib)
+  const barred = setOf<string>(
+    (size(names) === 0 ? List.of<number>() : indices(cib.resources)).items.filter(
+      e => has(names, itemAt(cib.resources, e, '191:11').name) &&
+        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '191:83'), '191:69'))
+    ).map(e => itemAt(cib.resources, e, '189:5').name),
+  )
+  return size(barred) === 0 ? cib : withoutMigrationOf(cib, barred)
+}
+
+/** spec/cluster/migration.mu:195 */
+export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
+  return entry.sort === 'Clone' &&
+    concat(entry.meta, cib.resourceDefaults).items.some(b => boolValue(b.values, 'promotable', false))
+}
+
+/**
+ * A probe that finds a resource stopped makes the scheduler forget `on-fail=standby`, whereas a stop does not. The probes for a resource
+ * in doubt therefore count as stops. (spec/cluster/migration.mu:200)
+ */
+export function withReprobesAsStops(cib: Cib): Cib {
+  let cib2: Cib = cib
+  const names = migratable(cib2)
+  for (const n of (size(names) === 0 ? List.of<number>() : indices(cib2.nodes)).items) {
+    let own: Own = nodeHistoryOf(itemAt(cib2.nodes, n, '203:29'))
+    for (const i2 of indices(own.histories).items.filter(
+      i => has(names, itemAt(own.histories, i, '207:13').name) &&
+        itemAt(own.histories, i, '207:60').outcomes.items.some(o => o.latest)
+    )) {
+      own = alter(own, {
+        histories: replaceAt(
+          own.histories,
+          i2,
+          alter(itemAt(own.histories, i2, '209:7'), {
+            outcomes: new List<Outcome>(
+              itemAt(own.histories, i2, '213:18').outcomes.items.map(
+                o2 => isActionEntry(o2) && o2.task === 'monitor' && o2.status === 0 && o2.code === 7
+                  ? alter(o2, { task: 'stop', code: 0, expected: 0 })
+                  : o2
+              ),
+            ),
+          }),
+          '209:7',
+        ),
+      })
+      cib2 = alter(cib2, {
+        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '215:39'), own), '215:7'),
+      })
+    }
+  }
+  return cib2
+}
+
+/**
  * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
  * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
  * copy. If the guest did arrive there, the probes for a resource in doubt find it.
- * (spec/cluster/migration.mu:188)
+ * (spec/cluster/migration.mu:223)
  */
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '190:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '225:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -412,8 +471,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '200:39'), alter(own, { histories })),
-          '200:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '235:39'), alter(own, { histories })),
+          '235:7',
         ),
       })
     }
@@ -421,7 +480,7 @@ export function withoutOldRoutes(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/migration.mu:204 */
+/** spec/cluster/migration.mu:239 */
 export function hasOldRoute(history: History, cib: Cib): boolean {
   return history.outcomes.items.some(
     o => o.latest &&
@@ -434,7 +493,7 @@ export function hasOldRoute(history: History, cib: Cib): boolean {
   )
 }
 
-/** spec/cluster/migration.mu:212 */
+/** spec/cluster/migration.mu:247 */
 export function endsInMigration(history: History): boolean {
   const o = lastAction(history.outcomes)
   if (o !== null) return o.task === 'migrate_to' || o.task === 'migrate_from' && showsFailure(o)
@@ -443,7 +502,7 @@ export function endsInMigration(history: History): boolean {
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:218)
+ * (spec/cluster/migration.mu:253)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
@@ -464,21 +523,21 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
 /**
  * The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
  * restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
- * (spec/cluster/migration.mu:234)
+ * (spec/cluster/migration.mu:269)
  */
 export function deadlockedMigrations(transition: Transition): SortedSet<string> {
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '239:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '274:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '237:20').resource ?? 0, '237:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '272:20').resource ?? 0, '272:5').name),
   )
 }
 
 /**
  * Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
- * (spec/cluster/migration.mu:244)
+ * (spec/cluster/migration.mu:279)
  */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
   const transition = runScheduler(cib)
@@ -486,7 +545,7 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
   return size(barred) === 0 ? transition : runScheduler(withoutMigrationOf(cib, barred))
 }
 
-/** spec/cluster/migration.mu:250 */
+/** spec/cluster/migration.mu:285 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -501,26 +560,26 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:264) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:299) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '266:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '301:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:270 */
+/** spec/cluster/migration.mu:305 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '272:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '273:24').place ?? 0, '273:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '307:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '308:24').place ?? 0, '308:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:277)
+ * (spec/cluster/migration.mu:312)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const source = first(

@@ -560,7 +560,7 @@ export const Nodelist: Machine<NodelistConfig, NodelistState, {
   kind: 'machine',
   name: 'Nodelist',
   module: 'cluster/nodelist',
-  hash: '958ba6f480442def06806f915e417964a0fb73ca59059381f119646c1e8dfdc7',
+  hash: '41b144b4aeaeec9e5c718af8459a2950207797be223477e46da6311190f827a0',
   config: settings.fields,
   phases: [],
   state: rules.state,

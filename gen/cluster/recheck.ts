@@ -1,13 +1,14 @@
 // Written by `npm run gen` from spec/cluster/recheck.mu. Do not edit.
 
-import { emptyMap, emptySet, first, get, has, indices, keysOf, put, size, union } from '../../src/core/ops.ts'
+import { append, emptyMap, emptySet, first, get, has, indices, keysOf, put, size, union } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
-import { List, type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
+import { List, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { nodeHistoryOf } from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
+import type { Deed, Step } from '../cluster/steps.ts'
 import type { Cib, Failures, NodeEntry } from '../policy/cib.ts'
-import type { Work_ } from '../policy/state.ts'
-import { failureTimeoutOf } from '../policy/unpack/failures.ts'
+import { type Work_, allNamed } from '../policy/state.ts'
+import { failCountOn, failureTimeoutOf, unexpiredFailCount } from '../policy/unpack/failures.ts'
 import { type Block, durationValue, emptyContext, merged } from '../policy/values.ts'
 
 /**
@@ -20,12 +21,15 @@ import { type Block, durationValue, emptyContext, merged } from '../policy/value
 const file = 'spec/cluster/recheck.mu'
 const { div, int, itemAt, mod, valueAt } = partialOps(file)
 
-/** spec/cluster/recheck.mu:13 */
+const Forgives$ = maker<Deed>('kind', 'host', 'name')
+const Step$ = maker<Step>('deed', 'action', 'after', 'begun')
+
+/** spec/cluster/recheck.mu:14 */
 export function setsFailureTimeout(blocks: List<Block>): boolean {
   return blocks.items.some(b => has(keysOf(b.values), 'failure-timeout'))
 }
 
-/** spec/cluster/recheck.mu:15 */
+/** spec/cluster/recheck.mu:16 */
 export function failuresMayExpire(cib: Cib): boolean {
   return (setsFailureTimeout(cib.resourceDefaults) || cib.resources.items.some(r => setsFailureTimeout(r.meta))) &&
     cib.nodes.items.some(
@@ -35,20 +39,20 @@ export function failuresMayExpire(cib: Cib): boolean {
 
 /**
  * Ticks come once a minute, so one falls in the first minute of each interval. An interval of 0 disables the periodic run.
- * (spec/cluster/recheck.mu:21)
+ * (spec/cluster/recheck.mu:22)
  */
 export function isRecheckDue(cib: Cib, now: number): boolean {
   const interval = div(
     durationValue(merged(cib.settings, emptyContext), 'cluster-recheck-interval', 900000),
     1000,
-    '22:18',
+    '23:18',
   )
-  return interval > 0 && mod(now, interval, '23:27') < 60 || failuresMayExpire(cib)
+  return interval > 0 && mod(now, interval, '24:27') < 60 || failuresMayExpire(cib)
 }
 
 /**
  * The time of the last failure of each resource on a node. A failed probe has no fail count, so only its history shows it.
- * (spec/cluster/recheck.mu:27)
+ * (spec/cluster/recheck.mu:28)
  */
 export function lastFailures(node: NodeEntry): SortedMap<string, number> {
   let times: SortedMap<string, number> = emptyMap<string, number>()
@@ -67,7 +71,7 @@ export function lastFailures(node: NodeEntry): SortedMap<string, number> {
   return times
 }
 
-/** The next second in which the scheduler would find a failure expired. (spec/cluster/recheck.mu:39) */
+/** The next second in which the scheduler would find a failure expired. (spec/cluster/recheck.mu:40) */
 export function nextExpiryIn(work: Work_): number | null {
   if (!failuresMayExpire(work.cib)) {
     return null
@@ -76,7 +80,7 @@ export function nextExpiryIn(work: Work_): number | null {
   for (const times of work.cib.nodes.items.filter(node => isOnline(node)).map(node => lastFailures(node))) {
     const failed = new List<number>(
       indices(work.resources).items.filter(
-        r => has(times, itemAt(work.resources, r, '46:13').name) && failureTimeoutOf(work, r) > 0
+        r => has(times, itemAt(work.resources, r, '47:13').name) && failureTimeoutOf(work, r) > 0
       ),
     )
     expiries = union(
@@ -85,15 +89,44 @@ export function nextExpiryIn(work: Work_): number | null {
         failed.items.map(
           r2 => int(
             int(
-              valueAt(times, itemAt(work.resources, r2, '48:36').name, '48:30') + failureTimeoutOf(work, r2),
-              '48:30',
+              valueAt(times, itemAt(work.resources, r2, '49:36').name, '49:30') + failureTimeoutOf(work, r2),
+              '49:30',
             ) +
               1,
-            '48:30',
+            '49:30',
           )
         ),
       ),
     )
   }
   return first(new List<number>(expiries.items.filter(t => t > work.cib.now)))
+}
+
+/**
+ * Steps that clear the expired fail counts. The scheduler clears one only if an entry of the history is as old. But a failed migration has
+ * no time, and a demotion may have removed the record of the failure. (spec/cluster/recheck.mu:56)
+ */
+export function overdueClearings(work: Work_): SortedMap<number, Step> {
+  let commands: List<Deed> = List.of<Deed>()
+  for (const h2 of indices(work.hosts).items.filter(
+    h => size(itemAt(work.cib.nodes, h, '61:11').failures) !== 0 &&
+      itemAt(work.hosts, h, '61:48').online &&
+      !itemAt(work.hosts, h, '61:77').unclean
+  )) {
+    for (const name2 of setOf<string>(itemAt(work.cib.nodes, h2, '63:35').failures.items.map(f => f.name)).items) {
+      const failed = new List<number>(allNamed(work, name2).items.filter(r => failCountOn(work, r, h2).count > 0))
+      if (size(failed) !== 0 &&
+        failed.items.every(r2 => unexpiredFailCount(work, r2, h2, failureTimeoutOf(work, r2)).count === 0)) {
+        commands = append(commands, Forgives$({ kind: 'Forgives', host: h2, name: name2 }))
+      }
+    }
+  }
+  return mapOf<number, Step>(
+    indices(commands).items.map(
+      i => [
+        i,
+        Step$({ deed: itemAt(commands, i, '70:29'), action: -1, after: emptySet<number>(), begun: false }),
+      ] as const
+    ),
+  )
 }

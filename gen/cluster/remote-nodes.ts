@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '757aa377007f5e307e17d5aad6f7fb89e5b0e3003c7e3538d80d94a0a2671896',
+  hash: '1bebce32fc199c9dbfc38dd3af0c778706861623fbdc0e23a6ad7254249851c8',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -159,7 +159,7 @@ import {
 } from '../cluster/replication/storage.ts'
 import { type Revision, RevisionShape, descends, extended, older, unused } from '../cluster/revisions.ts'
 import { withNodesChanged } from '../cluster/roster.ts'
-import { identityProtocol, protocolVersion } from '../cluster/versions.ts'
+import { identityProtocol, oldestProtocol, protocolVersion } from '../cluster/versions.ts'
 import { type Block, type Rule, type Value, boolValue, emptyContext, merged } from '../policy/values.ts'
 import {
   type Regular,
@@ -550,7 +550,7 @@ export const CibStore: Machine<CibStoreConfig, CibStoreState, {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: '5cc308fd03412fb1fd58cd4bdf5173af39ee6a0cfdc472f558262dec3bab2977',
+  hash: 'ba1e725aa55f0d93854da4aa53bee746423064b18b163d9f5bd174a1ac56f8c5',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
@@ -954,38 +954,40 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
         // some members have not offered their revision yet
         if (!x.asked(111, subset(state.replicas, keysOf(state.offers)))) return x.refuse(111)
         state.protocol = x.wrote(112, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '241:21'))
+        // a member's release is too old, as `cluster/versions` reports
+        if (!x.asked(113, state.protocol >= oldestProtocol)) return x.refuse(113)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
         const admitted = admitMembers(x)
-        if (x.asked(113, admitted && allHaveIt(x))) {
+        if (x.asked(114, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), false)
-        } else if (x.asked(114, admitted && self === newest(x))) {
+        } else if (x.asked(115, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(115, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(116, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(116, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(117, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(117, same(ring4, state.synced) && !state.wantsCib)) {
+      if (x.asked(118, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, isForeignTo(x, from2))
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(118, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(119, false)
+      if (x.asked(119, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(120, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, isForeignTo(x, from2))
         break matched
@@ -993,35 +995,35 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(120, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(121, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(121, state.phase === 'Accepting')) {
+      if (x.asked(122, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(122, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(123, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
       const { ring: ring6, asker: asker2, id: id3 } = msg
-      if (x.asked(123, isOwnRequest(x, ring6, asker2, id3))) {
+      if (x.asked(124, isOwnRequest(x, ring6, asker2, id3))) {
         failForSpace(x, id3, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskReport') {
       const { ring: ring7, full } = msg
-      if (x.asked(124, same(ring7, state.synced))) {
+      if (x.asked(125, same(ring7, state.synced))) {
         state.fullDisks = x.wrote(
-          125,
+          126,
           full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
         )
         break matched
@@ -1029,14 +1031,14 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'SpaceWanted') {
       const { ring: ring8, id: id4, bytes } = msg
-      if (x.asked(126, same(ring8, state.synced))) {
+      if (x.asked(127, same(ring8, state.synced))) {
         x.emit(CheckSpace$({ kind: 'CheckSpace', request: RequestKey$({ ring: ring8, asker: from2, id: id4 }), bytes }))
         break matched
       }
     }
     if (msg.kind === 'SpaceReport') {
       const { ring: ring9, asker: asker3, id: id5, enough } = msg
-      if (x.asked(127, isOwnRequest(x, ring9, asker3, id5))) {
+      if (x.asked(128, isOwnRequest(x, ring9, asker3, id5))) {
         countSpace(x, id5, from2, enough)
         break matched
       }
@@ -1050,39 +1052,39 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:323)
+ * (spec/cluster/replication.mu:327)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(128, state.phase === 'Syncing')) {
+  if (x.asked(129, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(129, 'Accepting')
-  state.writable = x.wrote(130, quorate)
-  if (!x.asked(131, quorate)) return x.refuse(131) // nothing changes without quorum
-  state.served = x.wrote(132, true)
-  if (x.asked(133, revision(x).ring.seq === 0)) {
+  x.become(130, 'Accepting')
+  state.writable = x.wrote(131, quorate)
+  if (!x.asked(132, quorate)) return x.refuse(132) // nothing changes without quorum
+  state.served = x.wrote(133, true)
+  if (x.asked(134, revision(x).ring.seq === 0)) {
     store(x, alter(configuration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }))
   }
   storeCorrection(x)
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:341 */
+/** spec/cluster/replication.mu:345 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(134, !has(keysOf(state.pending), id))) return x.refuse(134) // the request is already pending
-  if (x.asked(135, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
+  if (!x.asked(135, !has(keysOf(state.pending), id))) return x.refuse(135) // the request is already pending
+  if (x.asked(136, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  if (x.asked(136, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(137, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    137,
+    138,
     put(
       state.pending,
       id,
@@ -1097,20 +1099,20 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
       }),
     ),
   )
-  if (x.asked(138, state.phase === 'Accepting')) {
+  if (x.asked(139, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(139, isPerishable(order))) {
+  } else if (x.asked(140, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:355 */
+/** spec/cluster/replication.mu:359 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(140, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(141, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:481) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:485) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const cluster = withMapping(before2.cluster, withNodesChanged(mappingOf(before2.cluster), added, removed))
@@ -1415,7 +1417,7 @@ function store(x: ReplicatorWork, now: Configuration): void {
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
  * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
- * (spec/cluster/replication.mu:300)
+ * (spec/cluster/replication.mu:304)
  */
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
@@ -1432,7 +1434,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '309:45'),
+      new: itemAt(given2.lineage, 0, '313:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
@@ -1445,7 +1447,7 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '314:53'))),
+        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '318:53'))),
       }),
     }))
   }
@@ -1456,13 +1458,13 @@ function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void
   x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication.mu:320 */
+/** spec/cluster/replication.mu:324 */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
   state.discarded = x.wrote(43, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
-/** spec/cluster/replication.mu:352 */
+/** spec/cluster/replication.mu:356 */
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
@@ -1470,15 +1472,15 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: Asked$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '353:52').order,
-      base: valueAt(state.pending, id, '353:77').base,
+      order: valueAt(state.pending, id, '357:52').order,
+      base: valueAt(state.pending, id, '357:77').base,
     }),
   }))
 }
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:358)
+ * (spec/cluster/replication.mu:362)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -1531,25 +1533,25 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   if (!x.asked(50, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
     51,
-    put(state.pending, id, alter(valueAt(state.pending, id, '374:5'), { waiting: state.replicas })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '378:5'), { waiting: state.replicas })),
   )
   if (x.asked(52, !same(revision(x), before2))) {
     state.pending = x.wrote(
       53,
-      put(state.pending, id, alter(valueAt(state.pending, id, '375:31'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '379:31'), { revision: revision(x) })),
     )
   }
   if (x.asked(54, order.kind === 'Revise')) {
     state.pending = x.wrote(
       55,
-      put(state.pending, id, alter(valueAt(state.pending, id, '376:29'), { revision: revision(x) })),
+      put(state.pending, id, alter(valueAt(state.pending, id, '380:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
     56,
-    put(state.pending, id, alter(valueAt(state.pending, id, '377:5'), { refused: !accepted })),
+    put(state.pending, id, alter(valueAt(state.pending, id, '381:5'), { refused: !accepted })),
   )
-  if (x.asked(57, !accepted && !valueAt(state.pending, id, '380:29').repeated)) {
+  if (x.asked(57, !accepted && !valueAt(state.pending, id, '384:29').repeated)) {
     answer(x, id, true)
     return
   }
@@ -1560,7 +1562,7 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:388)
+ * (spec/cluster/replication.mu:392)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
@@ -1585,7 +1587,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '408:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '412:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -1596,7 +1598,7 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:421)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:425)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
@@ -1607,13 +1609,13 @@ function confirmEpoch(x: ReplicatorWork): void {
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:429) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:433) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(65, valueAt(state.pending, id, '430:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '431:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(66, put(state.pending, id, alter(valueAt(state.pending, id, '432:5'), { waiting })))
+  if (!x.asked(65, valueAt(state.pending, id, '434:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '435:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(66, put(state.pending, id, alter(valueAt(state.pending, id, '436:5'), { waiting })))
   if (x.asked(67, size(waiting) === 0)) {
     answer(x, id, true)
   }
@@ -1621,15 +1623,15 @@ function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:437)
+ * (spec/cluster/replication.mu:441)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '438:32').refused
+  const done2 = decided && !valueAt(state.pending, id, '442:32').refused
   if (x.asked(68, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '440:11').revision
+  const made = valueAt(state.pending, id, '444:11').revision
   matched: {
     if (made !== null) {
       if (x.asked(69, done2 && made.epoch > 0)) {
@@ -1649,7 +1651,7 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:452)
+ * (spec/cluster/replication.mu:456)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -1670,7 +1672,7 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:475 */
+/** spec/cluster/replication.mu:479 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
   state.discarded = x.wrote(71, List.of<Configuration>())
@@ -1679,7 +1681,7 @@ function forgetConflicts(x: ReplicatorWork): void {
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:489)
+ * (spec/cluster/replication.mu:493)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -1793,28 +1795,28 @@ function revision({ state }: ReplicatorReading): Revision {
   return itemAt(itemAt(state.loaded, 0, '177:29').lineage, 0, '177:29')
 }
 
-/** spec/cluster/replication.mu:278 */
+/** spec/cluster/replication.mu:282 */
 function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
   return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
 }
 
-/** spec/cluster/replication.mu:280 */
+/** spec/cluster/replication.mu:284 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return size(state.outsiders) === 0 &&
     pairs(state.offers).every(
-      ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '282:56').revision) &&
+      ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '286:56').revision) &&
         get(state.digests, n) === get(state.digests, self)
     )
 }
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication.mu:286)
+ * fenced. (spec/cluster/replication.mu:290)
  */
 function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(without(state.replicas, state.outsiders), '287:16')
+  let best: NodeId = min(without(state.replicas, state.outsiders), '291:16')
   for (const [n, offer] of pairs(dropKeys(state.offers, state.outsiders))) {
-    const other = valueAt(state.offers, best, '289:19')
+    const other = valueAt(state.offers, best, '293:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -1825,21 +1827,21 @@ function newest({ state }: ReplicatorReading): NodeId {
 
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:416)
+ * (spec/cluster/replication.mu:420)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:448 */
+/** spec/cluster/replication.mu:452 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '448:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '452:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:468)
+ * (spec/cluster/replication.mu:472)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -1905,40 +1907,40 @@ const sitesOfReplicator: readonly Site[] = [
   /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 202, column: 8, text: 'now != given' },
   /* 37 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 222, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
   /* 38 */ { kind: 'assign', file, line: 201, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 39 */ { kind: 'if', file, line: 302, column: 8, text: 'foreign' },
-  /* 40 */ { kind: 'if', file, line: 305, column: 15, text: 'given != before' },
-  /* 41 */ { kind: 'if', file, line: 308, column: 10, text: 'conflict' },
-  /* 42 */ { kind: 'if', file, line: 313, column: 8, text: 'discarded != []' },
-  /* 43 */ { kind: 'assign', file, line: 320, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 44 */ { kind: 'where', file, line: 363, column: 26, text: 'allowed' },
-  /* 45 */ { kind: 'where', file, line: 364, column: 41, text: 'allowed' },
-  /* 46 */ { kind: 'where', file, line: 365, column: 34, text: 'allowed' },
-  /* 47 */ { kind: 'where', file, line: 369, column: 38, text: 'not granted' },
-  /* 48 */ { kind: 'if', file, line: 370, column: 15, text: 'allowed' },
-  /* 49 */ { kind: 'if', file, line: 372, column: 8, text: 'allowed' },
-  /* 50 */ { kind: 'when', file, line: 373, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 51 */ { kind: 'assign', file, line: 374, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 52 */ { kind: 'if', file, line: 375, column: 8, text: 'revision() != before' },
-  /* 53 */ { kind: 'assign', file, line: 375, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 54 */ { kind: 'if', file, line: 376, column: 8, text: 'order is Revise(_)' },
-  /* 55 */ { kind: 'assign', file, line: 376, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 56 */ { kind: 'assign', file, line: 377, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 57 */ { kind: 'if', file, line: 380, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 58 */ { kind: 'if', file, line: 384, column: 8, text: 'not allowed' },
-  /* 59 */ { kind: 'if', file, line: 390, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 60 */ { kind: 'if', file, line: 395, column: 8, text: 'results == []' },
-  /* 61 */ { kind: 'if', file, line: 399, column: 8, text: 'edit.content == Unchanged' },
-  /* 62 */ { kind: 'if', file, line: 402, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 63 */ { kind: 'if', file, line: 405, column: 8, text: 'edit.resolves' },
-  /* 64 */ { kind: 'when', file, line: 422, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 65 */ { kind: 'when', file, line: 430, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 66 */ { kind: 'assign', file, line: 432, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 67 */ { kind: 'if', file, line: 433, column: 8, text: 'waiting == {}' },
-  /* 68 */ { kind: 'if', file, line: 439, column: 8, text: 'decided and not done' },
-  /* 69 */ { kind: 'where', file, line: 441, column: 24, text: 'done and made.epoch > 0' },
-  /* 70 */ { kind: 'assign', file, line: 444, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 71 */ { kind: 'assign', file, line: 476, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 72 */ { kind: 'assign', file, line: 477, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 39 */ { kind: 'if', file, line: 306, column: 8, text: 'foreign' },
+  /* 40 */ { kind: 'if', file, line: 309, column: 15, text: 'given != before' },
+  /* 41 */ { kind: 'if', file, line: 312, column: 10, text: 'conflict' },
+  /* 42 */ { kind: 'if', file, line: 317, column: 8, text: 'discarded != []' },
+  /* 43 */ { kind: 'assign', file, line: 324, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 44 */ { kind: 'where', file, line: 367, column: 26, text: 'allowed' },
+  /* 45 */ { kind: 'where', file, line: 368, column: 41, text: 'allowed' },
+  /* 46 */ { kind: 'where', file, line: 369, column: 34, text: 'allowed' },
+  /* 47 */ { kind: 'where', file, line: 373, column: 38, text: 'not granted' },
+  /* 48 */ { kind: 'if', file, line: 374, column: 15, text: 'allowed' },
+  /* 49 */ { kind: 'if', file, line: 376, column: 8, text: 'allowed' },
+  /* 50 */ { kind: 'when', file, line: 377, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 51 */ { kind: 'assign', file, line: 378, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 52 */ { kind: 'if', file, line: 379, column: 8, text: 'revision() != before' },
+  /* 53 */ { kind: 'assign', file, line: 379, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 54 */ { kind: 'if', file, line: 380, column: 8, text: 'order is Revise(_)' },
+  /* 55 */ { kind: 'assign', file, line: 380, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 56 */ { kind: 'assign', file, line: 381, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 57 */ { kind: 'if', file, line: 384, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 58 */ { kind: 'if', file, line: 388, column: 8, text: 'not allowed' },
+  /* 59 */ { kind: 'if', file, line: 394, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 60 */ { kind: 'if', file, line: 399, column: 8, text: 'results == []' },
+  /* 61 */ { kind: 'if', file, line: 403, column: 8, text: 'edit.content == Unchanged' },
+  /* 62 */ { kind: 'if', file, line: 406, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 63 */ { kind: 'if', file, line: 409, column: 8, text: 'edit.resolves' },
+  /* 64 */ { kind: 'when', file, line: 426, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 65 */ { kind: 'when', file, line: 434, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 66 */ { kind: 'assign', file, line: 436, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 67 */ { kind: 'if', file, line: 437, column: 8, text: 'waiting == {}' },
+  /* 68 */ { kind: 'if', file, line: 443, column: 8, text: 'decided and not done' },
+  /* 69 */ { kind: 'where', file, line: 445, column: 24, text: 'done and made.epoch > 0' },
+  /* 70 */ { kind: 'assign', file, line: 448, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 71 */ { kind: 'assign', file, line: 480, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 72 */ { kind: 'assign', file, line: 481, column: 5, text: 'conflicts := {}', field: 'conflicts' },
   /* 73 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
   /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
   /* 75 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
@@ -1979,34 +1981,35 @@ const sitesOfReplicator: readonly Site[] = [
   /* 110 */ { kind: 'assign', file, line: 239, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
   /* 111 */ { kind: 'when', file, line: 240, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
   /* 112 */ { kind: 'assign', file, line: 241, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 113 */ { kind: 'if', file, line: 244, column: 12, text: 'admitted and allHaveIt()' },
-  /* 114 */ { kind: 'if', file, line: 246, column: 19, text: 'admitted and self == newest()' },
-  /* 115 */ { kind: 'assign', file, line: 249, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 116 */ { kind: 'where', file, line: 251, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 117 */ { kind: 'where', file, line: 257, column: 34, text: 'ring == synced and not wantsCib' },
-  /* 118 */ { kind: 'where', file, line: 258, column: 38, text: 'ring == synced and wantsCib' },
-  /* 119 */ { kind: 'assign', file, line: 259, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 120 */ { kind: 'assign', file, line: 263, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 121 */ { kind: 'where', file, line: 264, column: 47, text: 'phase == Accepting' },
-  /* 122 */ { kind: 'where', file, line: 265, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 123 */ { kind: 'where', file, line: 266, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 124 */ { kind: 'where', file, line: 267, column: 36, text: 'ring == synced' },
-  /* 125 */ { kind: 'assign', file, line: 267, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 126 */ { kind: 'where', file, line: 269, column: 42, text: 'ring == synced' },
-  /* 127 */ { kind: 'where', file, line: 273, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 128 */ { kind: 'if', file, line: 324, column: 8, text: 'phase == Syncing' },
-  /* 129 */ { kind: 'assign', file, line: 327, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 130 */ { kind: 'assign', file, line: 328, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 131 */ { kind: 'when', file, line: 329, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 132 */ { kind: 'assign', file, line: 330, column: 5, text: 'served := true', field: 'served' },
-  /* 133 */ { kind: 'if', file, line: 332, column: 8, text: 'revision().ring.seq == 0' },
-  /* 134 */ { kind: 'when', file, line: 342, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 135 */ { kind: 'if', file, line: 343, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 136 */ { kind: 'if', file, line: 344, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 137 */ { kind: 'assign', file, line: 349, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 138 */ { kind: 'if', file, line: 350, column: 8, text: 'phase == Accepting' },
-  /* 139 */ { kind: 'if', file, line: 350, column: 50, text: 'isPerishable(order)' },
-  /* 140 */ { kind: 'assign', file, line: 355, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 113 */ { kind: 'when', file, line: 242, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 114 */ { kind: 'if', file, line: 245, column: 12, text: 'admitted and allHaveIt()' },
+  /* 115 */ { kind: 'if', file, line: 247, column: 19, text: 'admitted and self == newest()' },
+  /* 116 */ { kind: 'assign', file, line: 250, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 117 */ { kind: 'where', file, line: 252, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 118 */ { kind: 'where', file, line: 258, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 119 */ { kind: 'where', file, line: 262, column: 38, text: 'ring == synced and wantsCib' },
+  /* 120 */ { kind: 'assign', file, line: 263, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 121 */ { kind: 'assign', file, line: 267, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 122 */ { kind: 'where', file, line: 268, column: 47, text: 'phase == Accepting' },
+  /* 123 */ { kind: 'where', file, line: 269, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 124 */ { kind: 'where', file, line: 270, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 125 */ { kind: 'where', file, line: 271, column: 36, text: 'ring == synced' },
+  /* 126 */ { kind: 'assign', file, line: 271, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 127 */ { kind: 'where', file, line: 273, column: 42, text: 'ring == synced' },
+  /* 128 */ { kind: 'where', file, line: 277, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 129 */ { kind: 'if', file, line: 328, column: 8, text: 'phase == Syncing' },
+  /* 130 */ { kind: 'assign', file, line: 331, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 131 */ { kind: 'assign', file, line: 332, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 132 */ { kind: 'when', file, line: 333, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 133 */ { kind: 'assign', file, line: 334, column: 5, text: 'served := true', field: 'served' },
+  /* 134 */ { kind: 'if', file, line: 336, column: 8, text: 'revision().ring.seq == 0' },
+  /* 135 */ { kind: 'when', file, line: 346, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 136 */ { kind: 'if', file, line: 347, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 137 */ { kind: 'if', file, line: 348, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 138 */ { kind: 'assign', file, line: 353, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 139 */ { kind: 'if', file, line: 354, column: 8, text: 'phase == Accepting' },
+  /* 140 */ { kind: 'if', file, line: 354, column: 50, text: 'isPerishable(order)' },
+  /* 141 */ { kind: 'assign', file, line: 359, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2094,7 +2097,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: '9dab227e5d3069e1134f654c56ca4de96926a97e379fb8282be01b8cc4501cf2',
+  hash: 'a1271fce42fd464c4d627bdce181f56b830b9bdd79bbbc5a425318ba4144ebd9',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '8310ec18fdea12c8eb9caa06ce6d5c9600b435489743e92874c65576674b1b33',
+  hash: '90945c4fdd23382e80bbb426992309bfbf2ba0a4dfacbddb290caabc6f373703',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -410,17 +410,13 @@ export function isPseudoOrPostNotification(step: Step): boolean {
 }
 
 /**
- * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`, and under `demote` if `demoting` is set. The
+ * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze` or `demote`. The
  * scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
  * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:175)
  */
-export function withoutDoubtfulStarts(
-  steps: SortedMap<number, Step>,
-  work: Work_,
-  demoting: boolean,
-): SortedMap<number, Step> {
+export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   const policy = work.options.policy
-  if (work.options.quorate || !(policy === 'Freeze' || demoting && policy === 'DemoteAll')) {
+  if (work.options.quorate || !(policy === 'Freeze' || policy === 'DemoteAll')) {
     return steps
   }
   return dropKeys(
@@ -445,7 +441,7 @@ export function withoutDoubtfulStarts(
   )
 }
 
-/** spec/cluster/steps.mu:197 */
+/** spec/cluster/steps.mu:195 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
@@ -453,7 +449,7 @@ export function isDoubtful(outcomes: List<Outcome>): boolean {
 /**
  * The steps that clear existing fail counts, and can begin at once. The scheduler still places resources by those counts, so its graph may
  * stop a resource that the next one would leave alone. These steps therefore run first, and the rest of the graph is discarded.
- * (spec/cluster/steps.mu:201)
+ * (spec/cluster/steps.mu:199)
  */
 export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return keepPairs(
@@ -463,14 +459,35 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
       it =>
         it.kind === 'Forgives'
           ? size(s.after) === 0 &&
-              isOnline(itemAt(cib.nodes, it.host, '207:36')) &&
-              itemAt(cib.nodes, it.host, '207:66').failures.items.some(f => f.name === it.name)
+              isOnline(itemAt(cib.nodes, it.host, '205:36')) &&
+              itemAt(cib.nodes, it.host, '205:66').failures.items.some(f => f.name === it.name)
           : false,
     ),
   )
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:213) */
+/**
+ * Whether a stop replaces a failed action whose fail count has been cleared. Until then its `on-fail` may keep the resource stopped.
+ * (spec/cluster/steps.mu:211)
+ */
+export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): boolean {
+  return steps.values.some(
+    s => given(
+      s.deed,
+      it =>
+        it.kind === 'Runs' && it.job.task === 'stop'
+          ? hasClearedFailure(outcomesOf(nodeHistoryOf(itemAt(cib.nodes, it.host, '214:99')), it.job))
+          : false,
+    )
+  )
+}
+
+/** spec/cluster/steps.mu:217 */
+export function hasClearedFailure(entries: List<Outcome>): boolean {
+  return entries.items.some(o => isActionEntry(o) && showsFailure(o)) && !entries.items.some(o2 => o2.latest)
+}
+
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:221) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -494,7 +511,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:223)
+ * (spec/cluster/steps.mu:231)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -515,7 +532,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:237)
+ * find a resource to stop. (spec/cluster/steps.mu:245)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -529,7 +546,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:245 */
+/** spec/cluster/steps.mu:253 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -544,19 +561,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '256:56').name,
+    name: itemAt(work.resources, r, '264:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '257:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '265:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '258:54').name,
+    name: itemAt(work.resources, r, '266:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:267) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:275) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -569,10 +586,10 @@ export function agentActionOf(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:282 */
+/** spec/cluster/steps.mu:290 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '283:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '284:15')
+  const resource = itemAt(work.resources, r, '291:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '292:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -590,7 +607,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:301)
+ * (spec/cluster/steps.mu:309)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
@@ -610,18 +627,18 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:312)
+ * (spec/cluster/steps.mu:320)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
   return transition.synapses.items.some(
-    s => itemAt(work.actions, s.action, '316:7').task === 'Stop' &&
+    s => itemAt(work.actions, s.action, '324:7').task === 'Stop' &&
       given(
-        itemAt(work.actions, s.action, '317:19').resource,
+        itemAt(work.actions, s.action, '325:19').resource,
         it =>
           it !== null
-            ? itemAt(work.resources, it, '318:22').removed &&
-                itemAt(work.resources, topOf(work, it), '318:52').promotable
+            ? itemAt(work.resources, it, '326:22').removed &&
+                itemAt(work.resources, topOf(work, it), '326:52').promotable
             : false,
       )
   )
@@ -630,35 +647,35 @@ export function stopsSurplusInstance(transition: Transition): boolean {
 /**
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
- * (spec/cluster/steps.mu:325)
+ * (spec/cluster/steps.mu:333)
  */
 export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    return isProbe(job) && itemAt(cib.nodes, h, '326:60').promotions.items.some(score => score.name === job.name)
+    return isProbe(job) && itemAt(cib.nodes, h, '334:60').promotions.items.some(score => score.name === job.name)
   }
   return false
 }
 
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
- * (spec/cluster/steps.mu:331)
+ * (spec/cluster/steps.mu:339)
  */
 export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
-    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '334:50').promotions.items.some(
+    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '342:50').promotions.items.some(
       score => score.name === command.job.name
     )
       ? startsAfterFailure(command, cib)
       : false)
 }
 
-/** spec/cluster/steps.mu:339 */
+/** spec/cluster/steps.mu:347 */
 export function startsAfterFailure(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (job.task === 'start') {
-      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '341:42')), job).items.some(
+      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '349:42')), job).items.some(
         o => isActionEntry(o) && showsFailure(o)
       )
     }
@@ -670,14 +687,14 @@ export function startsAfterFailure(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether an action is of a promotable clone. Constraints can make its instances eligible without any promotion score.
- * (spec/cluster/steps.mu:346)
+ * (spec/cluster/steps.mu:354)
  */
 export function isOfPromotable(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     return indices(work.resources).items.some(
-      r => itemAt(work.resources, r, '349:7').name === job.name &&
-        itemAt(work.resources, topOf(work, r), '349:46').promotable
+      r => itemAt(work.resources, r, '357:7').name === job.name &&
+        itemAt(work.resources, topOf(work, r), '357:46').promotable
     )
   }
   return false
@@ -686,7 +703,7 @@ export function isOfPromotable(command: Deed, work: Work_): boolean {
 /**
  * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
  * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
- * (spec/cluster/steps.mu:355)
+ * (spec/cluster/steps.mu:363)
  */
 export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
@@ -700,11 +717,11 @@ export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   }
 }
 
-/** spec/cluster/steps.mu:360 */
+/** spec/cluster/steps.mu:368 */
 export function isFullyPromoted(work: Work_, name2: string): boolean {
   const chosen = setOf<number>(
     indices(work.resources).items.filter(
-      r => itemAt(work.resources, r, '364:11').name === name2 && itemAt(work.resources, r, '364:46').next === promoted
+      r => itemAt(work.resources, r, '372:11').name === name2 && itemAt(work.resources, r, '372:46').next === promoted
     ),
   )
   return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))

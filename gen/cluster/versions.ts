@@ -18,6 +18,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type Announced, AnnouncedShape } from '../cluster/messages.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -45,14 +46,14 @@ import {
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:50) */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:37) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:52 */
+/** spec/cluster/versions.mu:39 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -80,42 +81,15 @@ const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 /** Increment this whenever the messages or the decisions derived from them change. */
 export const protocolVersion: number = 9
 
-/** From this version on, a recovery waits for a resource with the opposite ticket constraint. */
-export const oppositesProtocol: number = 5
-
-/** From this version on, a partial transition does not repeat its notifications while it waits for fencing. */
-export const notifiesOnceProtocol: number = 6
+/**
+ * The version of the previous release. A rolling upgrade spans one release, so a ring with an older member does nothing.
+ */
+export const oldestProtocol: number = 8
 
 /**
- * From this version on, a reload that a migration has replaced follows once the resource is stopped on the source.
+ * From this version on, activations pass the gate, members compare their plans, and a node pauses after failed promotions.
  */
-export const reloadFollowsProtocol: number = 6
-
-/**
- * From this version on, a starting cluster fences a member for a lost ticket without waiting for the fencing of absent nodes.
- */
-export const membersFirstProtocol: number = 6
-
-/**
- * From this version on, a transition follows the fencing of a node that ran a resource with the opposite ticket constraint.
- */
-export const fencedOppositeProtocol: number = 6
-
-/** From this version on, a failed probe does not lead to a start without quorum under `no-quorum-policy=demote`. */
-export const demotedProbeProtocol: number = 6
-
-/**
- * From this version on, no transition follows the recovery of a failed promotion if another instance has taken the role.
- */
-export const keepsPromotedProtocol: number = 7
-
-/**
- * From this version on, a promotion that keeps failing is repeated after growing pauses, also without a promotion score.
- */
-export const backOffProtocol: number = 8
-
-/** From this version on, a failure expires at the end of its `failure-timeout`, rather than at the next tick. */
-export const timelyExpiryProtocol: number = 8
+export const gateProtocol: number = 9
 
 /**
  * From this version on, any member may unfence a node, also at an operator's request, and each call of `on` needs the members' consent.
@@ -125,7 +99,7 @@ export const unfencingProtocol: number = 9
 /** From this version on, members agree on the name of each node, and set the state of another cluster aside. */
 export const identityProtocol: number = 9
 
-/** The oldest version that this one can work with. The group's name in `cluster/stacks` ends in this number. */
+/** The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number. */
 export const generation: number = 4
 
 /**
@@ -183,17 +157,18 @@ function react(name: string): Reaction<VersionsWork> {
       'the message shows no other version',
       (x, { body }) => onDeliver(x, body as Deliver),
     ))
+    .with('Announced', () => (x, { body }) => onAnnounced(x, body as Announced))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:61 */
+/** spec/cluster/versions.mu:48 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:65 */
+/** spec/cluster/versions.mu:52 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -201,7 +176,7 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:69 */
+/** spec/cluster/versions.mu:56 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
@@ -233,7 +208,17 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:80 */
+/** spec/cluster/versions.mu:67 */
+function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): void {
+  if (!x.asked(8, msg.kind === 'Offers')) return x.refuse(8) // the message shows no older version
+  if (msg.kind === 'Offers') {
+    const { protocol: version } = msg
+    if (!x.asked(9, version < oldestProtocol)) return x.refuse(9) // the message shows no older version
+    note(x, from2, version)
+  } else {}
+}
+
+/** spec/cluster/versions.mu:71 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -248,14 +233,16 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 81, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 82, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 62, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 63, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 71, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 5 */ { kind: 'where', file, line: 75, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 75, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 76, column: 40, text: 'group == unversionedGroup' },
+  /* 0 */ { kind: 'when', file, line: 72, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 73, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 49, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 50, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 58, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 62, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 62, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 63, column: 40, text: 'group == unversionedGroup' },
+  /* 8 */ { kind: 'when', file, line: 68, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 9 */ { kind: 'when', file, line: 68, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -268,22 +255,22 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:54 */
+/** spec/cluster/versions.mu:41 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
-  hears: Regular | SyncDone | Deliver,
+  hears: Regular | SyncDone | Deliver | Announced,
   emits: Incompatible | Multicast,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '2754d09a914bb538e02b6bef936bd86061b3b5ef473b17caa5b4aab17a14bc68',
+  hash: 'f10be027582b51c863f859d06ac643315b386d3acd80650bceddf8e15888b986',
   config: settings.fields,
   phases: [],
   state: rules.state,
   timers: [],
   receives: [],
-  hears: [RegularShape, SyncDoneShape, DeliverShape],
+  hears: [RegularShape, SyncDoneShape, DeliverShape, AnnouncedShape],
   sends: [],
   emits: [IncompatibleShape, MulticastShape],
   sites,

@@ -705,7 +705,7 @@ export const Cfg: Machine<CfgConfig, CfgState, {
   kind: 'machine',
   name: 'Cfg',
   module: 'corosync/cfg',
-  hash: '064f63760dfcb2632ffd747ddb300675106738d30419202d860cbbd673e8caec',
+  hash: '056ef181d9217cb59c603fe316d15bbd7fc3a5ce15651de5f73f3b82da442b5f',
   config: settings.fields,
   phases: [],
   state: rules.state,

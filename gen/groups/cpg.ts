@@ -1034,7 +1034,7 @@ export const Cpg: Machine<CpgConfig, CpgState, {
   kind: 'machine',
   name: 'Cpg',
   module: 'groups/cpg',
-  hash: 'd5262704316f4e69367b550edf1612549c74dd2c324f5b1028fdf7d91dbc53de',
+  hash: '191091aed48adf0ce0f5d50ef69a02284d451bfd4783321894f2aaff97748e54',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1103,7 +1103,7 @@ export const ViewFilter: Machine<ViewFilterConfig, ViewFilterState, {
   kind: 'machine',
   name: 'ViewFilter',
   module: 'groups/view-filter',
-  hash: '80859959155fd4e5347ec75382b4c693da794dc7707f126d28253e82a3f3c456',
+  hash: 'f17c5b6b563ebe8ecce0a760c6c1513336752ef91d9ea0938e19df5207e6eb98',
   config: settings.fields,
   phases: ['Waiting', 'Exchanging', 'Installing', 'Stable', 'Blocked'],
   state: rules.state,

@@ -727,7 +727,7 @@ export const Views: Machine<ViewsConfig, ViewsState, {
   kind: 'machine',
   name: 'Views',
   module: 'groups/views',
-  hash: '5af7b418f1f1fe119cd6a62a1bd0d78f32e2d5636951c9335469479ef8279c5b',
+  hash: '4246fe8d893a0f9be2c8bde6433f0079e311359c26cd3052e310113155ff2dd9',
   config: settings.fields,
   phases: [],
   state: rules.state,

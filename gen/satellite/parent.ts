@@ -2928,7 +2928,7 @@ export const Parent: Machine<ParentConfig, ParentState, {
   kind: 'machine',
   name: 'Parent',
   module: 'satellite/parent',
-  hash: 'c8124e0f1e3c8b6a791372b89a861c21db18d6b3c8fbadc4fac431fbca9f33f3',
+  hash: 'd83dd04d984f38d4329f6f47d4adc659f1c300eb01775c0060a4735ca9ce0706',
   config: settings.fields,
   phases: ['Waiting', 'Acting', 'Idle'],
   state: rules.state,

@@ -1100,7 +1100,7 @@ export const Satellite: Machine<SatelliteConfig, SatelliteState, {
   kind: 'machine',
   name: 'Satellite',
   module: 'satellite/satellite',
-  hash: '28803d5e1fb495a00a76605b3c809dc5e2f98e5c94890f413d6f768599ba02e5',
+  hash: 'a477aa9d708ad5333129455d58ee2c1d45a42028a5de5fbe07c477260ac60802',
   config: settings.fields,
   phases: ['Alone', 'Bound'],
   state: rules.state,

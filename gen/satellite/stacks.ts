@@ -135,7 +135,7 @@ export const ParentWords: Machine<ParentWordsConfig, ParentWordsState, {
   kind: 'machine',
   name: 'ParentWords',
   module: 'satellite/stacks',
-  hash: 'e117e3e4cf46e61e25e0186892a2c8c1a5b92c660e78eb09aa7792c2bbb013aa',
+  hash: '6c72e47259273302f0768644db5bb2a719042ab6a4cb653feee644577bdaa399',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -2,7 +2,6 @@
 
 import {
   alter,
-  among,
   append,
   concat,
   dropKeys,
@@ -17,12 +16,13 @@ import {
   only,
   pairs,
   size,
+  toSet,
   union,
   without,
 } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
-import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
 import {
   type Ending,
   type Job,
@@ -41,22 +41,8 @@ import {
   withoutMonitor,
 } from '../cluster/outcomes.ts'
 import { asFenced, asOnline, withNodeHistory } from '../cluster/peers.ts'
-import { onlyStarts, urgentAmong } from '../cluster/probes-first.ts'
-import {
-  type Deed,
-  DeedShape,
-  type Step,
-  StepShape,
-  clearingsIn,
-  isOfPromotable,
-  necessaryFor,
-  revealsPromotionScore,
-  startsAfterFailure,
-  startsBesidePromoted,
-  stepsIn,
-} from '../cluster/steps.ts'
+import { type Deed, DeedShape, type Step, StepShape, readySteps, stepsIn } from '../cluster/steps.ts'
 import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
-import { type Opposites, oppositesIn } from '../policy/constraints/unowned.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
 import type { Work_ } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
@@ -83,20 +69,20 @@ const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
  * The steps of a transition. A plan depends on the CIB alone, so it can be cached. The plan of a quiescent cluster has no steps.
- * (spec/survival/reaction.mu:21)
+ * (spec/survival/reaction.mu:18)
  */
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
-/** A resource on a node. (spec/survival/reaction.mu:24) */
+/** A resource on a node. (spec/survival/reaction.mu:21) */
 export type Copy = Rec & { readonly name: string; readonly host: number }
 
-/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:27) */
+/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:24) */
 export type Request = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
  * `failed` the defects that made an operation fail. `reloadsDue` lists the resources that migrated instead of reloading.
- * (spec/survival/reaction.mu:31)
+ * (spec/survival/reaction.mu:28)
  */
 export type Round = Rec & {
   readonly at: Situation
@@ -154,17 +140,24 @@ const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const defaultPromotionScore: number = 5
 
-/** spec/survival/reaction.mu:39 */
+/** spec/survival/reaction.mu:36 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
-  const steps = mapValues(executableSteps(transition), (s, id) => withGuestFencing(transition.work, id, s))
-  const quiescent = steps.values.every(s2 => !changesState(s2.deed))
-  return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(transition.work, quiescent) })
+  return planWith(
+    mapValues(executableSteps(transition), (s, id) => withGuestFencing(transition.work, id, s)),
+    transition.work,
+  )
+}
+
+/** spec/survival/reaction.mu:44 */
+export function planWith(steps: SortedMap<number, Step>, work: Work_): Plan {
+  const quiescent = steps.values.every(s => !changesState(s.deed))
+  return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(work, quiescent) })
 }
 
 /**
  * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
- * Those are omitted. (spec/survival/reaction.mu:48)
+ * Those are omitted. (spec/survival/reaction.mu:51)
  */
 export function executableSteps(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -172,7 +165,7 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
   let left: SortedMap<number, Step> = dropKeys(all, stuck)
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0; turn++) {
-    round(turn, 100000, '53:3')
+    round(turn, 100000, '56:3')
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
@@ -181,16 +174,16 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
 
 /**
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
- * changed to record that. (spec/survival/reaction.mu:62)
+ * changed to record that. (spec/survival/reaction.mu:65)
  */
 export function withGuestFencing(work: Work_, id: number, step: Step): Step {
-  const action = itemAt(work.actions, id, '63:16')
+  const action = itemAt(work.actions, id, '66:16')
   return action.task === 'Fence' && action.pseudo
     ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:69) */
+/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:72) */
 export function changesState(action: Deed): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
@@ -202,7 +195,7 @@ export function changesState(action: Deed): boolean {
 
 /**
  * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
- * (spec/survival/reaction.mu:76)
+ * (spec/survival/reaction.mu:79)
  */
 export function maxTransitions(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
@@ -210,7 +203,7 @@ export function maxTransitions(cib: Cib): number {
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:80)
+ * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:83)
  */
 export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let result: Round = Round$({
@@ -222,11 +215,11 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
   })
   let left: SortedMap<number, Step> = plan.steps
   let stuck: SortedSet<number> = emptySet<number>()
-  let ready: SortedSet<number> = readyIn(left, stuck)
+  let ready: SortedSet<number> = nextIn(left, stuck)
   for (let turn = 0; size(ready) !== 0 && size(result.failed) === 0; turn++) {
-    round(turn, 100000, '85:3')
+    round(turn, 100000, '88:3')
     for (const id of ready.items) {
-      const action = valueAt(left, id, '87:13').deed
+      const action = valueAt(left, id, '90:13').deed
       matched: {
         if (action.kind === 'Fences') {
           const { host: h, action: fenceAction } = action
@@ -247,70 +240,27 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
       }
     }
     left = dropKeys(left, ready)
-    ready = readyIn(left, stuck)
+    ready = nextIn(left, stuck)
   }
   return result
 }
 
 /**
- * The part of a plan that the controller executes before it runs the scheduler again: the clearing of fail counts, or else the probes that
- * make promotion scores count, if the plan does more than start resources (see `cluster/probes-first`).
- * (spec/survival/reaction.mu:106)
+ * The steps that begin next. Only a plan of Muster's controller can have a cycle, which `readySteps` breaks.
+ * (spec/survival/reaction.mu:108)
  */
-export function firstPartOf(plan: Plan, cib: Cib): Plan {
-  const clearings = clearingsIn(plan.steps, cib)
-  if (size(clearings) !== 0) {
-    return alter(plan, { steps: clearings })
-  }
-  const probes = setOf<number>(
-    pairs(plan.steps).filter(([id, s]) => revealsPromotionScore(s.deed, cib)).map(([id, s]) => id),
-  )
-  if (size(probes) === 0 || onlyStarts(plan.steps)) {
-    return plan
-  }
-  return alter(plan, { steps: necessaryFor(plan.steps, union(probes, urgentAmong(plan.steps, cib))) })
+export function nextIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
+  const ready = readyIn(left, stuck)
+  return size(ready) === 0 && size(stuck) === 0 ? toSet(readySteps(left)) : ready
 }
 
-/**
- * Whether the controller computes another transition after this one without a further event, as `cluster/controller/transition` does.
- * It does not if all went as planned. The scheduler may then still have actions, which wait for the next event.
- * (spec/survival/reaction.mu:116)
- */
-export function causesTransition(before2: Cib, result: Round): boolean {
-  const cib = result.at.cib
-  return size(result.failed) !== 0 ||
-    size(result.reloadsDue) !== 0 ||
-    size(result.unanswered) !== 0 ||
-    !same(
-      new List<List<Promotion>>(before2.nodes.items.map(n => n.promotions)),
-      new List<List<Promotion>>(cib.nodes.items.map(n2 => n2.promotions)),
-    ) ||
-    result.done.items.some(
-      action => action.kind === 'Runs'
-        ? action.job.task === 'demote' &&
-            cib.nodes.items.some(
-              n3 => nodeHistoryOf(n3).histories.items.some(h => h.changedSinceStart === 'Reloadable')
-            ) ||
-            among<string>(action.job.task, 'stop', 'demote') && size(oppositesIn(cib)) !== 0 ||
-            action.job.type === 'remote' ||
-            revealsPromotionScore(action, before2) ||
-            startsAfterFailure(action, before2) && leavesRoleVacant(action, schedule(before2).work)
-        : action.kind === 'Ends' ? false : true
-    )
-}
-
-/** spec/survival/reaction.mu:140 */
-export function leavesRoleVacant(start: Deed, work: Work_): boolean {
-  return isOfPromotable(start, work) && !startsBesidePromoted(start, work)
-}
-
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:144) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:114) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:150) */
+/** Executes one action, and records its result. (spec/survival/reaction.mu:120) */
 export function applyAction(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
@@ -359,7 +309,7 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:188)
+ * (spec/survival/reaction.mu:158)
  */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
@@ -367,7 +317,7 @@ export function taskOf(job: Job): string {
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:191)
+ * (spec/survival/reaction.mu:161)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -397,30 +347,30 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:209) */
+/** A node's operation history. (spec/survival/reaction.mu:179) */
 export function historyAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '209:74'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '179:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:212) */
+/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:182) */
 export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:216)
+ * (spec/survival/reaction.mu:186)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '217:14')
+  const node = itemAt(cluster2.cib.nodes, h, '187:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '218:3',
+        '188:3',
       ),
     }),
   })
@@ -429,7 +379,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:224)
+ * anonymous clones too. (spec/survival/reaction.mu:194)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -443,29 +393,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:234)
+ * (spec/survival/reaction.mu:204)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '236:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '206:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '238:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '208:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '242:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '212:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:246 */
+/** spec/survival/reaction.mu:216 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -474,11 +424,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '248:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '218:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '247:3',
+        '217:3',
       ),
     }),
   })
@@ -487,7 +437,7 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:255)
+ * (spec/survival/reaction.mu:225)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
@@ -515,7 +465,7 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
-/** spec/survival/reaction.mu:271 */
+/** spec/survival/reaction.mu:241 */
 export function isReloadDue(history: History): boolean {
   return history.changedSinceStart === 'Reloadable' ||
     history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')
@@ -523,7 +473,7 @@ export function isReloadDue(history: History): boolean {
 
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:276)
+ * (spec/survival/reaction.mu:246)
  */
 export function keepingReload(own: Own, job: Job): Own {
   const history = historyOf(own, job)
@@ -533,11 +483,11 @@ export function keepingReload(own: Own, job: Job): Own {
   return withReloadDue(own, job)
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:285) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:255) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '287:16')
+    const node = itemAt(cluster2.cib.nodes, h, '257:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -545,7 +495,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '289:7',
+            '259:7',
           ),
         }),
       })
@@ -556,7 +506,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:295)
+ * (spec/survival/reaction.mu:265)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -565,9 +515,9 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '296:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '266:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '298:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '268:14').promotions.items.filter(
               p => p.name !== job.name ||
                 p.number !== job.number ||
                 p.score < 0 ||
@@ -575,7 +525,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
             ),
           ),
         }),
-        '296:3',
+        '266:3',
       ),
     }),
   })
@@ -585,7 +535,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:307)
+ * (spec/survival/reaction.mu:277)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -596,13 +546,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '310:14',
+      '280:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '312:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '282:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '313:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '283:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -610,13 +560,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '314:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '284:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '315:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '285:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '314:7',
+            '284:7',
           ),
         }),
       })
@@ -628,7 +578,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:324)
+ * (spec/survival/reaction.mu:294)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
@@ -644,11 +594,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '331:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '301:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:335 */
+/** spec/survival/reaction.mu:305 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

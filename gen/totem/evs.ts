@@ -79,6 +79,8 @@ import {
   McastedShape,
   type Moved,
   MovedShape,
+  type RenewRing,
+  RenewRingShape,
   type Ring,
   RingShape,
   type Send,
@@ -465,6 +467,7 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
       .with('Recovery', 'Operational', () => (x, { body }) => onToken(x, body as Token))
       .with('Gather', 'Commit', () => ignoring('tokens are discarded until recovery begins'))
       .exhaustive())
+    .with('RenewRing', () => x => onRenewRing(x))
     .with('holdToken', () => match<EvsPhase, Reaction<EvsWork>>(phase)
       .with('Recovery', 'Operational', () => x => onHoldToken(x))
       .with('Gather', 'Commit', () => ignoring('the held token belongs to an abandoned ring'))
@@ -624,41 +627,48 @@ function onToken(x: EvsWork, token: Token): void {
   }
 }
 
-/** spec/totem/evs.mu:373 */
+/** spec/totem/evs.mu:260 */
+function onRenewRing(x: EvsWork): void {
+  const { state } = x
+  if (!x.asked(148, state.phase === 'Operational')) return x.refuse(148) // a new ring is forming already
+  enterGather(x, 'JoinInOperational')
+}
+
+/** spec/totem/evs.mu:378 */
 function onHoldToken(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:376 */
+/** spec/totem/evs.mu:381 */
 function onResend(x: EvsWork): void {
   const { config } = x
   sendSaved(x)
   x.arm(resend, config.tokenRetransmit)
 }
 
-/** spec/totem/evs.mu:382 */
+/** spec/totem/evs.mu:387 */
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(148, same(theirs, state.ring))) return x.refuse(148) // it belongs to another ring
-  state.unchanged = x.wrote(149, 0)
-  if (x.asked(150, isRep(x))) {
+  if (!x.asked(149, same(theirs, state.ring))) return x.refuse(149) // it belongs to another ring
+  state.unchanged = x.wrote(150, 0)
+  if (x.asked(151, isRep(x))) {
     x.cancel(holdToken)
     sendSaved(x)
   }
 }
 
-/** spec/totem/evs.mu:390 */
+/** spec/totem/evs.mu:395 */
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
-  if (!x.asked(151, same(theirs, state.ring))) return x.refuse(151) // it belongs to another ring
-  state.unchanged = x.wrote(152, 0)
+  if (!x.asked(152, same(theirs, state.ring))) return x.refuse(152) // it belongs to another ring
+  state.unchanged = x.wrote(153, 0)
 }
 
 /** spec/totem/evs/delivery.mu:7 */
 function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(153, !same(of2.ring, state.ring))) {
-    state.proc = x.wrote(154, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(154, !same(of2.ring, state.ring))) {
+    state.proc = x.wrote(155, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInOperational')
   } else {
     storeMessage(x, of2)
@@ -669,9 +679,9 @@ function onMcastInOperational(x: EvsWork, { of: of2 }: Mcast): void {
 /** spec/totem/evs/delivery.mu:17 */
 function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (x.asked(155, !same(of2.ring, state.ring))) {
-    if (!x.asked(156, !has(state.proc, of2.from))) return x.refuse(156) // the sender is already a candidate
-    state.proc = x.wrote(157, union(state.proc, setOf<NodeId>([of2.from])))
+  if (x.asked(156, !same(of2.ring, state.ring))) {
+    if (!x.asked(157, !has(state.proc, of2.from))) return x.refuse(157) // the sender is already a candidate
+    state.proc = x.wrote(158, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInGather')
   } else {
     storeMessage(x, of2)
@@ -684,13 +694,13 @@ function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
  */
 function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
   const { state } = x
-  if (!x.asked(158, same(of2.ring, state.ring))) return x.refuse(158) // it belongs to another ring
+  if (!x.asked(159, same(of2.ring, state.ring))) return x.refuse(159) // it belongs to another ring
   // only messages of old rings are sent during recovery
-  if (!x.asked(159, of2.body.kind === 'Old')) return x.refuse(159)
-  if (x.asked(160, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
+  if (!x.asked(160, of2.body.kind === 'Old')) return x.refuse(160)
+  if (x.asked(161, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
     const key = of2.seq
-    state.fresh = x.wrote(161, put(state.fresh, key, of2))
-    state.high = x.wrote(162, Math.max(state.high, of2.seq))
+    state.fresh = x.wrote(162, put(state.fresh, key, of2))
+    state.high = x.wrote(163, Math.max(state.high, of2.seq))
   }
   updateAru(x)
 }
@@ -698,10 +708,10 @@ function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
 /** spec/totem/evs/delivery.mu:61 */
 function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   const { state } = x
-  if (x.asked(163, first2)) {
-    state.urgent = x.wrote(164, append(state.urgent, body2))
+  if (x.asked(164, first2)) {
+    state.urgent = x.wrote(165, append(state.urgent, body2))
   } else {
-    state.queue = x.wrote(165, append(state.queue, body2))
+    state.queue = x.wrote(166, append(state.queue, body2))
   }
   cancelHold(x)
 }
@@ -711,10 +721,10 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
   const { state } = x
   const pending = first2 ? state.urgent : state.queue
   const next = same(last(pending), before2) ? append(take(pending, size(pending) - 1), both) : append(pending, alone)
-  if (x.asked(166, first2)) {
-    state.urgent = x.wrote(167, next)
+  if (x.asked(167, first2)) {
+    state.urgent = x.wrote(168, next)
   } else {
-    state.queue = x.wrote(168, next)
+    state.queue = x.wrote(169, next)
   }
   cancelHold(x)
 }
@@ -726,11 +736,11 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
  */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(169, same(done2, state.ring))) return x.refuse(169) // the synchronisation belongs to an earlier ring
-  state.waiting = x.wrote(170, false)
-  state.queue = x.wrote(171, concat(state.queue, state.urgent))
-  state.urgent = x.wrote(172, List.of<Body>())
-  if (x.asked(173, size(state.queue) !== 0)) {
+  if (!x.asked(170, same(done2, state.ring))) return x.refuse(170) // the synchronisation belongs to an earlier ring
+  state.waiting = x.wrote(171, false)
+  state.queue = x.wrote(172, concat(state.queue, state.urgent))
+  state.urgent = x.wrote(173, List.of<Body>())
+  if (x.asked(174, size(state.queue) !== 0)) {
     cancelHold(x)
   }
 }
@@ -760,24 +770,24 @@ function onTokenLostInRecovery(x: EvsWork): void {
 /** spec/totem/evs/gather.mu:28 */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(174, isRep(x))) return x.refuse(174) // only the representative announces the ring
+  if (!x.asked(175, isRep(x))) return x.refuse(175) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
 /** spec/totem/evs/gather.mu:35 */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(175, !same(theirs, state.ring))) return x.refuse(175) // it announces this node's own ring
-  state.proc = x.wrote(176, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(176, !same(theirs, state.ring))) return x.refuse(176) // it announces this node's own ring
+  state.proc = x.wrote(177, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInOperational')
 }
 
 /** spec/totem/evs/gather.mu:41 */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(177, !same(theirs, state.ring))) return x.refuse(177) // it announces this node's own ring
-  if (!x.asked(178, !has(state.proc, peer))) return x.refuse(178) // the sender is already a candidate
-  state.proc = x.wrote(179, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(178, !same(theirs, state.ring))) return x.refuse(178) // it announces this node's own ring
+  if (!x.asked(179, !has(state.proc, peer))) return x.refuse(179) // the sender is already a candidate
+  state.proc = x.wrote(180, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInGather')
 }
 
@@ -800,12 +810,12 @@ function onJoinInOperational(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  state.heardSeq = x.wrote(180, Math.max(state.heardSeq, ringSeq))
-  if (!x.asked(181, !has(accused, self))) return x.refuse(181) // the join lists this node as failed
+  state.heardSeq = x.wrote(181, Math.max(state.heardSeq, ringSeq))
+  if (!x.asked(182, !has(accused, self))) return x.refuse(182) // the join lists this node as failed
   // the join is older than this node's ring
-  if (!x.asked(182, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(182)
+  if (!x.asked(183, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(183)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
-  if (x.asked(183, state.phase === 'Operational')) {
+  if (x.asked(184, state.phase === 'Operational')) {
     enterGather(x, 'JoinInOperational')
   }
 }
@@ -813,16 +823,16 @@ function onJoinInOperational(
 /** spec/totem/evs/gather.mu:100 */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(184, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(185, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
 /** spec/totem/evs/gather.mu:105 */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(185, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(186, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(186, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(186)
+  if (!x.asked(187, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(187)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInCommit')
 }
@@ -830,9 +840,9 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
 /** spec/totem/evs/gather.mu:112 */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(187, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(188, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(188, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(188)
+  if (!x.asked(189, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(189)
   restoreOldRing(x)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
@@ -842,10 +852,10 @@ function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, 
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
-  if (!x.asked(189, same(toSet(c.members), candidates(x)))) return x.refuse(189)
-  if (!x.asked(190, c.ring.seq > state.ring.seq)) return x.refuse(190) // an old commit token
+  if (!x.asked(190, same(toSet(c.members), candidates(x)))) return x.refuse(190)
+  if (!x.asked(191, c.ring.seq > state.ring.seq)) return x.refuse(191) // an old commit token
   // the commit token is not on its first rotation
-  if (!x.asked(191, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(191)
+  if (!x.asked(192, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(192)
   enterCommit(x, c)
 }
 
@@ -857,9 +867,9 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(192, c.ring.seq === state.ring.seq)) return x.refuse(192) // it belongs to another ring
+  if (!x.asked(193, c.ring.seq === state.ring.seq)) return x.refuse(193) // it belongs to another ring
   // the commit token lacks entries
-  if (!x.asked(193, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(193)
+  if (!x.asked(194, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(194)
   enterRecovery(x, c)
 }
 
@@ -870,11 +880,11 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
   // only the representative starts the ring token, and once
-  if (!x.asked(194, isRep(x) && !state.originated)) return x.refuse(194)
-  state.originated = x.wrote(195, true)
-  state.flagged = x.wrote(196, size(state.owed) !== 0)
+  if (!x.asked(195, isRep(x) && !state.originated)) return x.refuse(195)
+  state.originated = x.wrote(196, true)
+  state.flagged = x.wrote(197, size(state.owed) !== 0)
   state.saved = x.wrote(
-    197,
+    198,
     Ringing$({
       kind: 'Ringing',
       token: Token$({
@@ -898,7 +908,7 @@ function onCommitTokenInRecovery(x: EvsWork): void {
 
 /**
  * A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
- * (spec/totem/evs.mu:404)
+ * (spec/totem/evs.mu:409)
  */
 function onLeave(x: EvsWork): void {
   const { config, self, state } = x
@@ -926,12 +936,12 @@ function renew(x: EvsWork): void {
 
 /**
  * Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
- * (spec/totem/evs.mu:261)
+ * (spec/totem/evs.mu:266)
  */
 function detectIdle(x: EvsWork, seq: number): void {
   const { config, state } = x
   if (x.asked(0, seq === state.lastSeq)) {
-    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '263:24'), int(config.seqnoUnchanged + 1, '263:39')))
+    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '268:24'), int(config.seqnoUnchanged + 1, '268:39')))
     if (x.asked(2, !has(state.armed, mergeCheck))) {
       x.arm(mergeCheck, config.merge)
     }
@@ -946,7 +956,7 @@ function detectIdle(x: EvsWork, seq: number): void {
 
 /**
  * Frees the delivered messages that the token's aru has covered on two consecutive visits. No member can request them any more.
- * (spec/totem/evs.mu:284)
+ * (spec/totem/evs.mu:289)
  */
 function release(x: EvsWork, upTo: number): void {
   const { state } = x
@@ -956,26 +966,26 @@ function release(x: EvsWork, upTo: number): void {
   state.released = x.wrote(8, edge)
 }
 
-/** spec/totem/evs.mu:291 */
+/** spec/totem/evs.mu:296 */
 function retransmit(x: EvsWork, seq: number): void {
   const { config, state } = x
-  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '292:39') : valueAt(state.store, seq, '292:63')
+  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '297:39') : valueAt(state.store, seq, '297:63')
   x.send(Mcast$({ kind: 'Mcast', of: m }), config.peers)
 }
 
 /**
  * Appends this node's retransmission requests to the token's, up to 30 in all. It waits `missCount` visits, as a message may be late.
- * (spec/totem/evs.mu:297)
+ * (spec/totem/evs.mu:302)
  */
 function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
   const { config, state } = x
   let asked: List<Missing> = missing
-  for (const seq of range(int(state.aru + 1, '299:28'), last2, '299:28').items.filter(s => !hasMessage(x, s))) {
+  for (const seq of range(int(state.aru + 1, '304:28'), last2, '304:28').items.filter(s => !hasMessage(x, s))) {
     if (x.asked(9, size(asked) < 30)) {
-      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '301:24')))
+      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '306:24')))
       if (x.asked(
         11,
-        valueAt(state.missed, seq, '302:12') >= config.missCount &&
+        valueAt(state.missed, seq, '307:12') >= config.missCount &&
           !includes(asked, Missing$({ ring: state.ring, seq })),
       )) {
         asked = append(asked, Missing$({ ring: state.ring, seq }))
@@ -985,16 +995,16 @@ function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List
   return asked
 }
 
-/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:311) */
+/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:316) */
 function sendNew(x: EvsWork, last2: number, allowed: number): number {
   const { config, self, state } = x
   const bodies = take(state.phase === 'Recovery' ? state.owed : state.waiting ? state.urgent : state.queue, allowed)
   const count = size(bodies)
   let seq: number = last2
   for (const body2 of bodies.items) {
-    seq = int(seq + 1, '316:14')
+    seq = int(seq + 1, '321:14')
     const m = Mcasted$({ ring: state.ring, seq, ordinal: state.sentEver, from: self, safe: config.safe, body: body2 })
-    state.sentEver = x.wrote(12, int(state.sentEver + 1, '318:19'))
+    state.sentEver = x.wrote(12, int(state.sentEver + 1, '323:19'))
     if (x.asked(13, state.phase === 'Recovery')) {
       state.fresh = x.wrote(14, put(state.fresh, seq, m))
     } else {
@@ -1017,13 +1027,13 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   return count
 }
 
-/** spec/totem/evs.mu:336 */
+/** spec/totem/evs.mu:341 */
 function updateAru(x: EvsWork): void {
   const { state } = x
   let at2: number = state.aru
-  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '338:36'))); turn++) {
-    round(turn, 20000, '338:5')
-    at2 = int(at2 + 1, '338:65')
+  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '343:36'))); turn++) {
+    round(turn, 20000, '343:5')
+    at2 = int(at2 + 1, '343:65')
   }
   state.aru = x.wrote(24, at2)
   state.missed = x.wrote(25, keepPairs(state.missed, (seq, n) => seq > at2))
@@ -1031,7 +1041,7 @@ function updateAru(x: EvsWork): void {
 
 /**
  * Updates `moreOld`, and installs the ring once enough rotations have shown every member that recovery is complete.
- * (spec/totem/evs.mu:344)
+ * (spec/totem/evs.mu:349)
  */
 function countRotation(x: EvsWork, token: Token): Token {
   const { state } = x
@@ -1049,13 +1059,13 @@ function countRotation(x: EvsWork, token: Token): Token {
   if (x.asked(31, times === 2)) {
     state.installSeq = x.wrote(32, t.seq)
   }
-  state.quiet = x.wrote(33, within(times, 0, 3, '358:5'))
+  state.quiet = x.wrote(33, within(times, 0, 3, '363:5'))
   if (x.asked(34, state.quiet >= 2 && state.installSeq <= state.aru)) {
     state.received = x.wrote(35, true)
   }
   state.rotations = x.wrote(
     36,
-    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '360:5'),
+    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '365:5'),
   )
   if (x.asked(37, state.rotations === 2)) {
     enterOperational(x)
@@ -1063,7 +1073,7 @@ function countRotation(x: EvsWork, token: Token): Token {
   return t
 }
 
-/** spec/totem/evs.mu:365 */
+/** spec/totem/evs.mu:370 */
 function sendSaved(x: EvsWork): void {
   const { self, state } = x
   const saved = state.saved
@@ -1464,15 +1474,15 @@ function hasMessage({ state }: EvsReading, seq: number): boolean {
 
 /**
  * Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
- * (spec/totem/evs.mu:275)
+ * (spec/totem/evs.mu:280)
  */
 function sendAllowance({ config, state }: EvsReading, token: Token, queued: number): number {
-  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '276:44')), 0)
-  const all = int(int(token.backlog + queued, '277:15') - state.waitedLast, '277:15')
+  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '281:44')), 0)
+  const all = int(int(token.backlog + queued, '282:15') - state.waitedLast, '282:15')
   if (all <= 0) {
     return most
   }
-  const share = div(int(config.window * state.waitedLast, '279:17'), all, '279:17')
+  const share = div(int(config.window * state.waitedLast, '284:17'), all, '284:17')
   return share > 0 ? Math.min(most, share) : most
 }
 
@@ -1555,44 +1565,44 @@ const settings: Settings<EvsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 262, column: 8, text: 'seq == lastSeq' },
-  /* 1 */ { kind: 'assign', file, line: 263, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
-  /* 2 */ { kind: 'if', file, line: 264, column: 10, text: 'not armed(mergeCheck)' },
-  /* 3 */ { kind: 'assign', file, line: 266, column: 7, text: 'unchanged := 0', field: 'unchanged' },
-  /* 4 */ { kind: 'assign', file, line: 270, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
-  /* 5 */ { kind: 'assign', file, line: 271, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
-  /* 6 */ { kind: 'when', file, line: 286, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
-  /* 7 */ { kind: 'assign', file, line: 287, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
-  /* 8 */ { kind: 'assign', file, line: 288, column: 5, text: 'released := edge', field: 'released' },
-  /* 9 */ { kind: 'if', file, line: 300, column: 10, text: 'size(asked) < 30' },
-  /* 10 */ { kind: 'assign', file, line: 301, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
-  /* 11 */ { kind: 'if', file, line: 302, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
-  /* 12 */ { kind: 'assign', file, line: 318, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
-  /* 13 */ { kind: 'if', file, line: 319, column: 10, text: 'phase == Recovery' },
-  /* 14 */ { kind: 'assign', file, line: 319, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
-  /* 15 */ { kind: 'assign', file, line: 319, column: 63, text: 'store[seq] := m', field: 'store' },
-  /* 16 */ { kind: 'if', file, line: 323, column: 8, text: 'phase == Recovery' },
-  /* 17 */ { kind: 'assign', file, line: 324, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
-  /* 18 */ { kind: 'if', file, line: 325, column: 15, text: 'awaitingSync' },
-  /* 19 */ { kind: 'assign', file, line: 326, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
-  /* 20 */ { kind: 'assign', file, line: 328, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
-  /* 21 */ { kind: 'if', file, line: 331, column: 8, text: 'count > 0' },
-  /* 22 */ { kind: 'assign', file, line: 331, column: 20, text: 'high := seq', field: 'high' },
-  /* 23 */ { kind: 'while', file, line: 338, column: 11, text: 'at < high and hasMessage(at + 1)' },
-  /* 24 */ { kind: 'assign', file, line: 339, column: 5, text: 'aru := at', field: 'aru' },
-  /* 25 */ { kind: 'assign', file, line: 340, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
-  /* 26 */ { kind: 'if', file, line: 346, column: 8, text: 'retransQueue != []' },
-  /* 27 */ { kind: 'if', file, line: 347, column: 10, text: 'not t.moreOld' },
-  /* 28 */ { kind: 'assign', file, line: 349, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
-  /* 29 */ { kind: 'if', file, line: 351, column: 15, text: 't.moreOld and hasSetMoreOld' },
-  /* 30 */ { kind: 'assign', file, line: 353, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
-  /* 31 */ { kind: 'if', file, line: 357, column: 8, text: 'times == 2' },
-  /* 32 */ { kind: 'assign', file, line: 357, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
-  /* 33 */ { kind: 'assign', file, line: 358, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
-  /* 34 */ { kind: 'if', file, line: 359, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
-  /* 35 */ { kind: 'assign', file, line: 359, column: 54, text: 'received := true', field: 'received' },
-  /* 36 */ { kind: 'assign', file, line: 360, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
-  /* 37 */ { kind: 'if', file, line: 361, column: 8, text: 'rotations == 2' },
+  /* 0 */ { kind: 'if', file, line: 267, column: 8, text: 'seq == lastSeq' },
+  /* 1 */ { kind: 'assign', file, line: 268, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
+  /* 2 */ { kind: 'if', file, line: 269, column: 10, text: 'not armed(mergeCheck)' },
+  /* 3 */ { kind: 'assign', file, line: 271, column: 7, text: 'unchanged := 0', field: 'unchanged' },
+  /* 4 */ { kind: 'assign', file, line: 275, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
+  /* 5 */ { kind: 'assign', file, line: 276, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
+  /* 6 */ { kind: 'when', file, line: 291, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
+  /* 7 */ { kind: 'assign', file, line: 292, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
+  /* 8 */ { kind: 'assign', file, line: 293, column: 5, text: 'released := edge', field: 'released' },
+  /* 9 */ { kind: 'if', file, line: 305, column: 10, text: 'size(asked) < 30' },
+  /* 10 */ { kind: 'assign', file, line: 306, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
+  /* 11 */ { kind: 'if', file, line: 307, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
+  /* 12 */ { kind: 'assign', file, line: 323, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
+  /* 13 */ { kind: 'if', file, line: 324, column: 10, text: 'phase == Recovery' },
+  /* 14 */ { kind: 'assign', file, line: 324, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
+  /* 15 */ { kind: 'assign', file, line: 324, column: 63, text: 'store[seq] := m', field: 'store' },
+  /* 16 */ { kind: 'if', file, line: 328, column: 8, text: 'phase == Recovery' },
+  /* 17 */ { kind: 'assign', file, line: 329, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
+  /* 18 */ { kind: 'if', file, line: 330, column: 15, text: 'awaitingSync' },
+  /* 19 */ { kind: 'assign', file, line: 331, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
+  /* 20 */ { kind: 'assign', file, line: 333, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
+  /* 21 */ { kind: 'if', file, line: 336, column: 8, text: 'count > 0' },
+  /* 22 */ { kind: 'assign', file, line: 336, column: 20, text: 'high := seq', field: 'high' },
+  /* 23 */ { kind: 'while', file, line: 343, column: 11, text: 'at < high and hasMessage(at + 1)' },
+  /* 24 */ { kind: 'assign', file, line: 344, column: 5, text: 'aru := at', field: 'aru' },
+  /* 25 */ { kind: 'assign', file, line: 345, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
+  /* 26 */ { kind: 'if', file, line: 351, column: 8, text: 'retransQueue != []' },
+  /* 27 */ { kind: 'if', file, line: 352, column: 10, text: 'not t.moreOld' },
+  /* 28 */ { kind: 'assign', file, line: 354, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
+  /* 29 */ { kind: 'if', file, line: 356, column: 15, text: 't.moreOld and hasSetMoreOld' },
+  /* 30 */ { kind: 'assign', file, line: 358, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
+  /* 31 */ { kind: 'if', file, line: 362, column: 8, text: 'times == 2' },
+  /* 32 */ { kind: 'assign', file, line: 362, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
+  /* 33 */ { kind: 'assign', file, line: 363, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
+  /* 34 */ { kind: 'if', file, line: 364, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
+  /* 35 */ { kind: 'assign', file, line: 364, column: 54, text: 'received := true', field: 'received' },
+  /* 36 */ { kind: 'assign', file, line: 365, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
+  /* 37 */ { kind: 'if', file, line: 366, column: 8, text: 'rotations == 2' },
   /* 38 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 41, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
   /* 39 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 42, column: 7, text: 'store[m.seq] := m', field: 'store' },
   /* 40 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 43, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
@@ -1703,56 +1713,57 @@ const sites: readonly Site[] = [
   /* 145 */ { kind: 'if', file, line: 244, column: 10, text: 'not holds' },
   /* 146 */ { kind: 'if', file, line: 245, column: 10, text: 'phase == Operational' },
   /* 147 */ { kind: 'if', file, line: 248, column: 10, text: 'holds' },
-  /* 148 */ { kind: 'when', file, line: 383, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 149 */ { kind: 'assign', file, line: 384, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 150 */ { kind: 'if', file, line: 385, column: 8, text: 'isRep()' },
-  /* 151 */ { kind: 'when', file, line: 391, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 152 */ { kind: 'assign', file, line: 392, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 153 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
-  /* 154 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 155 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },
-  /* 156 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 19, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
-  /* 157 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 20, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 158 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 29, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
-  /* 159 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
-  /* 160 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 31, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
-  /* 161 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 32, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
-  /* 162 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 33, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
-  /* 163 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 62, column: 8, text: 'first' },
-  /* 164 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
-  /* 165 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
-  /* 166 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 70, column: 8, text: 'first' },
-  /* 167 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 16, text: 'urgent := next', field: 'urgent' },
-  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 40, text: 'queue := next', field: 'queue' },
-  /* 169 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 77, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
-  /* 170 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 78, column: 5, text: 'awaitingSync := false', field: 'waiting' },
-  /* 171 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 79, column: 5, text: 'queue := queue + urgent', field: 'queue' },
-  /* 172 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 80, column: 5, text: 'urgent := []', field: 'urgent' },
-  /* 173 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 81, column: 8, text: 'queue != []' },
-  /* 174 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
-  /* 175 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 176 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 177 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 178 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
-  /* 179 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 180 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 181 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
-  /* 182 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
-  /* 183 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
-  /* 184 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 185 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 186 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 187 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 188 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 189 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 191 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 192 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 193 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 194 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 195 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
-  /* 196 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
-  /* 197 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 148 */ { kind: 'when', file, line: 261, column: 10, text: 'phase == Operational', reason: 'a new ring is forming already' },
+  /* 149 */ { kind: 'when', file, line: 388, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 150 */ { kind: 'assign', file, line: 389, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 151 */ { kind: 'if', file, line: 390, column: 8, text: 'isRep()' },
+  /* 152 */ { kind: 'when', file, line: 396, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 153 */ { kind: 'assign', file, line: 397, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 154 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
+  /* 155 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 156 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },
+  /* 157 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 19, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
+  /* 158 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 20, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
+  /* 159 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 29, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
+  /* 160 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
+  /* 161 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 31, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
+  /* 162 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 32, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
+  /* 163 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 33, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
+  /* 164 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 62, column: 8, text: 'first' },
+  /* 165 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
+  /* 166 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
+  /* 167 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 70, column: 8, text: 'first' },
+  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 16, text: 'urgent := next', field: 'urgent' },
+  /* 169 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 40, text: 'queue := next', field: 'queue' },
+  /* 170 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 77, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
+  /* 171 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 78, column: 5, text: 'awaitingSync := false', field: 'waiting' },
+  /* 172 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 79, column: 5, text: 'queue := queue + urgent', field: 'queue' },
+  /* 173 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 80, column: 5, text: 'urgent := []', field: 'urgent' },
+  /* 174 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 81, column: 8, text: 'queue != []' },
+  /* 175 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
+  /* 176 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 177 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 178 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 179 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
+  /* 180 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 181 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 182 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
+  /* 183 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
+  /* 184 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
+  /* 185 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 186 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 187 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 188 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 189 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 191 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 192 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 193 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 194 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 195 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 196 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
+  /* 197 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 198 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {
@@ -1817,14 +1828,14 @@ const rules: Rules<EvsConfig, EvsState> = {
 
 /** spec/totem/evs.mu:49 */
 export const Evs: Machine<EvsConfig, EvsState, {
-  hears: Send | SendTogether | SyncDone | Leave,
+  hears: RenewRing | Send | SendTogether | SyncDone | Leave,
   emits: RingExhausted | Sequenced | Delivered | GatherEntered | Moved | Installed,
   messages: Token | HoldCancel | Mcast | MergeDetect | Join | CommitToken,
 }> = {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: '894742fa5c0456bec077089c5914f5f5cd40701016482c76350b159ae4dd6e11',
+  hash: '24f6b98a7f15158d6fb53225666208d0b9b9b080e19780984caf5b5eddd0b02a',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,
@@ -1837,7 +1848,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
     { kind: 'record', name: 'mergeCheck', tag: true, fields: [] },
   ],
   receives: [TokenShape, HoldCancelShape, McastShape, MergeDetectShape, JoinShape, CommitTokenShape],
-  hears: [SendShape, SendTogetherShape, SyncDoneShape, LeaveShape],
+  hears: [RenewRingShape, SendShape, SendTogetherShape, SyncDoneShape, LeaveShape],
   sends: [McastShape, TokenShape, CommitTokenShape, HoldCancelShape, JoinShape, MergeDetectShape],
   emits: [RingExhaustedShape, SequencedShape, DeliveredShape, GatherEnteredShape, MovedShape, InstalledShape],
   sites,

@@ -364,7 +364,7 @@ export const Sync: Machine<SyncConfig, SyncState, {
   kind: 'machine',
   name: 'Sync',
   module: 'totem/sync',
-  hash: '82a924dfdd1e0ff91abe189c2629a8abbde5703351bb3e01014b5ca5453d498b',
+  hash: 'f7ef9a6ece231c8ada7fa9fde0113acb7119604ef983179ef876fafdea507e1b',
   config: settings.fields,
   phases: ['Idle', 'Building', 'Turning'],
   state: rules.state,

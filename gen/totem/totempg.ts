@@ -500,7 +500,7 @@ export const Totempg: Machine<TotempgConfig, TotempgState, {
   kind: 'machine',
   name: 'Totempg',
   module: 'totem/totempg',
-  hash: '69168c7b509958b3e044d05ea4af88f6eebd07293c8cb273a7bd4451a9011eaf',
+  hash: 'af4344991ee3fe003949f80c1a0a23b8fca68c58a4730efe28e0406aa0bf3b87',
   config: settings.fields,
   phases: [],
   state: rules.state,

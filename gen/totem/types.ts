@@ -244,21 +244,27 @@ export type SyncDone = Rec & { readonly kind: 'SyncDone'; readonly ring: Ring }
 /** Down: the node is about to stop; its peers need not wait for a timeout. (spec/totem/types.mu:133) */
 export type Leave = Rec & { readonly kind: 'Leave' }
 
-/** Down: multicast this payload to all members, including this node, in total order. (spec/totem/types.mu:138) */
+/**
+ * Down: form a new ring with the same members, so that the services synchronise again.
+ * (spec/totem/types.mu:135)
+ */
+export type RenewRing = Rec & { readonly kind: 'RenewRing' }
+
+/** Down: multicast this payload to all members, including this node, in total order. (spec/totem/types.mu:140) */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Payload }
 
-/** Up: a member's payload, in the ring's order. (spec/totem/types.mu:140) */
+/** Up: a member's payload, in the ring's order. (spec/totem/types.mu:142) */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Payload; readonly from: NodeId }
 
 /**
  * Up: brackets the deliveries from packets that continue a message begun on an earlier ring. Members that lack the beginning of that
- * message discard those packets. (spec/totem/types.mu:143)
+ * message discard those packets. (spec/totem/types.mu:145)
  */
 export type Straggling = Rec & { readonly kind: 'Straggling'; readonly now: boolean }
 
 /**
  * Up: the transitional configuration, which holds the members that come from this node's old ring. It precedes each `Regular`.
- * (spec/totem/types.mu:145)
+ * (spec/totem/types.mu:147)
  */
 export type Transitional = Rec & {
   readonly kind: 'Transitional'
@@ -266,7 +272,7 @@ export type Transitional = Rec & {
   readonly members: SortedSet<NodeId>
 }
 
-/** Up: a ring is installed; these are its members. (spec/totem/types.mu:147) */
+/** Up: a ring is installed; these are its members. (spec/totem/types.mu:149) */
 export type Regular = Rec & { readonly kind: 'Regular'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
 export const RingShape: RecordShape = {
@@ -584,6 +590,8 @@ export const SyncDoneShape: RecordShape = {
 }
 
 export const LeaveShape: RecordShape = { kind: 'record', name: 'Leave', tag: true, fields: [] }
+
+export const RenewRingShape: RecordShape = { kind: 'record', name: 'RenewRing', tag: true, fields: [] }
 
 export const MulticastShape: RecordShape = {
   kind: 'record',

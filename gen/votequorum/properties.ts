@@ -164,7 +164,7 @@ export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingStat
   kind: 'monitor',
   name: 'QuorumOfItsRing',
   module: 'votequorum/properties',
-  hash: '0aa4f7bd6e6522679e53b36eca17746c0dc1c85186158541cd937da8e07e12fd',
+  hash: '96e3aa7ba98238aa9c8f582d5a24d7bf55e39dfd41ba900485ed02beabfb5b3a',
   config: settings.fields,
   phases: [],
   state: rules.state,

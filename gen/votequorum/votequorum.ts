@@ -1713,7 +1713,7 @@ export const Votequorum: Machine<VotequorumConfig, VotequorumState, {
   kind: 'machine',
   name: 'Votequorum',
   module: 'votequorum/votequorum',
-  hash: 'd9d03dc4e818c83b8fc1b3586d3689d43b935da0f2d429605508f5c281b28dc8',
+  hash: '64dab900557d3c135a5a528fddacf38db4420650e15379f28246e5cf03ad5915',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -16,13 +16,15 @@
 ///
 /// - `status-exchange`: rebuilds the status on a new ring.
 /// - `results`: records the results of operations and fencing.
-/// - `promotion-retries`: repeats a failed promotion, with growing pauses.
+/// - `replanning`: plans again when `cluster/planner` says so.
+/// - `activation`: passes each start, promotion and migration through `cluster/gate`.
+/// - `plan-digests`: verifies that all members have the same plan.
 /// - `reboots`: keeps resources off a node that has rejoined while it is being fenced.
 /// - `requests`: applies operators' requests, and changes of the configuration, tickets and attributes.
 /// - `satellites`: tracks the satellites that run resources. A satellite is a node outside the ring, like a Pacemaker Remote node.
 /// - `shutdown`: shuts a node down cleanly.
 /// - `time`: agrees on the time for date rules and `failure-timeout`, and keeps the shutdown locks.
-/// - `transition`: computes, executes and aborts transitions.
+/// - `transition`: begins, executes and aborts transitions.
 ///
 /// A normal run:
 ///
@@ -30,7 +32,7 @@
 /// 2. Replication gives all members the same configuration (`Synchronized`). Each member multicasts its resource history in `StateReport`.
 /// 3. When all reports are delivered, `buildStatus` builds the status from them and enters `Acting`. An absent node is unclean unless a
 ///    member knows that it shut down or was fenced.
-/// 4. `computeTransition` runs the scheduler and converts its graph to `Step`s. `advance` fires each step whose predecessors have
+/// 4. `computeTransition` gets the `Step`s of a transition from the planner. `advance` fires each step whose predecessors have
 ///    finished, and the node that the step names passes it to its executor (`Execute`).
 /// 5. That node multicasts the result (`OperationResult`). Every member records it, finishes the step and fires its successors.
 /// 6. A failure or any other unplanned change aborts the transition (`abortTransition`). The next one is computed once the actions in
@@ -43,7 +45,7 @@
 ///   (cluster/models/single-faults) and in `PairFaults` (cluster/models/combined-faults). `ClusterUnfenced` shows the violation without
 ///   fencing.
 /// - Members at the same point of the order have the same replica: `agreed`, in `ClusterRules`.
-/// - No resource is started without quorum: `withQuorum`, in `ClusterPart`, `FrozenProbe` and `DemotedProbe`.
+/// - No resource is started without quorum: `withQuorum`, in `ClusterPart`.
 /// - A clean shutdown completes without fencing: `leaves` and `notFenced`, in `ClusterShutdown`.
 /// - Nothing healthy is stopped or fenced: `cluster/disruptions`, in `PairFaults` and cluster/models/ordinary-day.
 /// - Liveness: after the faults end, the resources run again: `recovers`, in `PairFaults` and `ClusterRestartsAll`.
@@ -80,6 +82,10 @@ machine Controller {
     /// The limit on probes and starts in flight per node, which must be equal on all members. It bounds how many of them an aborted
     /// transition has to wait for.
     window: int = 128
+    /// Whether members compare digests of their plans. Daemons do. Most models compare the replicas themselves.
+    comparesPlans: bool = false
+    /// Whether `Proposal` has an effect. Only the checks of the gate set this.
+    takesProposals: bool = false
   }
   /// `Waiting`: the configuration or the status reports of a new ring are incomplete. `Acting`: the controller executes transitions.
   phases Waiting, Acting
@@ -212,6 +218,7 @@ machine Controller {
         if members subset keys(reports) { buildStatus() }
       }
       CarriedOver(theirs, carryover) where theirs == ring => carried[from] := carryover
+      NeverQuorate(theirs) where theirs == ring => neverQuorate := neverQuorate + { from }
       InDoubt(theirs, resources) where theirs == ring => doubts := doubts + resources
       HasQuorum(now) where from in keys(reports) => reports[from].quorate := now
       OperationResult(job, ending) where from in keys(reports) => reports[from].own := afterResult(
@@ -256,11 +263,20 @@ machine Controller {
       ClockTick(now) => {
         if index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now) {
           abortTransition("time has advanced")
+          pausedPromotions := {}
         }
         replica.cluster.cib.now := now
       }
       TimeReached(theirs, reading) where theirs == ring => reachTime(reading)
-      PromotionDue => partial := true
+      PauseOver => endPause()
+      PlanDigest(theirs, digest) where theirs == ring => {
+        compareDigest(from, digest)
+        return
+      }
+      Proposal(node, job) => {
+        takeProposal(node, job)
+        return
+      }
       StartupTimeout => {
         awaitingNodes := false
         fresh := false
@@ -300,7 +316,11 @@ machine Controller {
 
   include cluster/controller/time
 
-  include cluster/controller/promotion-retries
+  include cluster/controller/replanning
+
+  include cluster/controller/activation
+
+  include cluster/controller/plan-digests
 
   include cluster/controller/transition
 }

@@ -222,8 +222,15 @@ type ControllerMessage as "CibWord" =
   | CarriedOver(ring: Ring, carryover: Carryover)
   // A reading of the senior member's clock.
   | TimeReached(ring: Ring, reading: LocalTime)
-  // The pause after a failed promotion has ended (`cluster/controller/promotion-retries`).
-  | PromotionDue
+  // Plans and the gate.
+  // The pause before the next plan has ended (`cluster/controller/replanning`).
+  | PauseOver as "PromotionDue"
+  // The digest of the sender's latest plan (`cluster/controller/plan-digests`).
+  | PlanDigest(ring: Ring, digest: text)
+  // Sent before `StateReport`, if a partition without quorum may recover resources: the sender's daemon has never had quorum.
+  | NeverQuorate(ring: Ring)
+  // An action that a faulty scheduler might propose. Only models and the simulation send it, and daemons ignore it.
+  | Proposal(node: Node, job: Job)
 
 /// Multicasts a message to all members, including this one.
 signal Announce(msg as "word": ControllerMessage)
@@ -262,6 +269,8 @@ signal ClockRead(reading: LocalTime)
 signal ShutdownEscalated
 /// The cluster reports this node as fenced, although it still runs.
 signal FencedAlive
+/// `node` has computed another plan than this member.
+signal PlansDiffer(node: Node)
 /// After a ticket was revoked or put on standby: no resource that depends on it is active in this site any more.
 signal TicketStopped(ticket: text)
 

@@ -10,14 +10,14 @@
 /// and stop it. A migration therefore begins with the operation `expect` on the target, which records them there (see
 /// `cluster/agent-calls`). `MigrationRedefined` checks that.
 
-use cluster/outcomes: Job, NodeHistory, awaitsReload, historyOf, withReloadDue, isObsolete, lastAction, showsFailure,
-  mayRun, outcomesOf, withOutdatedParameters, nodeHistoryOf, sameResource, valueOne, withOutcomes
+use cluster/outcomes: Job, NodeHistory, awaitsReload, historyOf, withReloadDue, isActionEntry, isObsolete, lastAction,
+  showsFailure, mayRun, outcomesOf, withOutdatedParameters, nodeHistoryOf, sameResource, valueOne, withOutcomes
 use cluster/recovery: lineage
 use cluster/steps: Step, hostOf, jobOf, probedResource, runScheduler, taskOf, withSuccessors
 use cluster/ticket-loss: dependencies, dependentsOfAll
 use policy/actions/actions: monitorKey
 use cluster/peers: withNodeHistory
-use policy/cib: Cib, History
+use policy/cib: Cib, History, ResourceEntry
 use policy/graph/synapses: waitsTransitively
 use policy/scheduler: Transition
 use policy/unpack/nodes: isSatellite
@@ -180,6 +180,41 @@ fn withSafeMigrations(cib: Cib): Cib {
       barred + { h.name for h in nodeHistoryOf(node).histories where isObsolete(h, cib) and not awaitsReload(h, cib) }
   }
   return withoutMigrationOf(cib, barred)
+}
+
+/// The scheduler would migrate a promoted instance without waiting for its demotion. Pacemaker supports no such migration either.
+fn withoutPromotableMigrations(cib: Cib): Cib {
+  let names = migratable(cib)
+  let barred = {
+    cib.resources[e].name
+    for e in if names == {} then [] else indices(cib.resources)
+    where cib.resources[e].name in names and isPromotableClone(cib, cib.resources[min(lineage(cib, e))])
+  }
+  return if barred == {} then cib else withoutMigrationOf(cib, barred)
+}
+fn isPromotableClone(cib: Cib, entry: ResourceEntry): bool =
+  entry.variant == Clone and exists b in entry.meta + cib.resourceDefaults: boolValue(b.values, "promotable", false)
+
+/// A probe that finds a resource stopped makes the scheduler forget `on-fail=standby`, whereas a stop does not. The probes for a resource
+/// in doubt therefore count as stops.
+fn withReprobesAsStops(inout cib: Cib) {
+  let names = migratable(cib)
+  for n in if names == {} then [] else indices(cib.nodes) {
+    var own = nodeHistoryOf(cib.nodes[n])
+    for i in [
+      i
+      for i in indices(own.histories)
+      where own.histories[i].name in names and exists o in own.histories[i].entries: o.isLastFailure
+    ] {
+      own.histories[i].entries := [
+        if isActionEntry(o) and o.task == "monitor" and o.status == 0 and o.code == 7
+          then o with { task: "stop", code: 0, expected: 0 }
+        else o
+        for o in own.histories[i].entries
+      ]
+      cib.nodes[n] := withNodeHistory(cib.nodes[n], own)
+    }
+  }
 }
 
 /// Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the

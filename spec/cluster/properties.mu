@@ -26,7 +26,8 @@
 use totem/types: Ring
 use cluster/revisions: Revision
 use cluster/fencer: CallFenceAgent, FencingOver, AwaitReset, ResetOver, selfReset
-use cluster/messages: Departing, Serving
+use cluster/gate: ActivationRefused
+use cluster/messages: Departing, PlansDiffer, Serving
 
 // ---------------------------------------------------------------- 1. Active and promoted no more often than configured
 
@@ -62,6 +63,12 @@ monitor ActiveOnce {
   }
   on PoweredOff(machine) at node { active := deactivated(active, keys(active), machine) }
   on Quiescent(runnable, idle) at node { assert recovers: recovered(active, runnable, idle) }
+}
+
+/// The gate and the comparison of digests would hide the faults of a plan. This monitor reports them.
+monitor SoundPlans {
+  on ActivationRefused at node { assert nothingRefused: false }
+  on PlansDiffer at node { assert samePlans: false }
 }
 
 // ---------------------------------------------------------------- 2. No acknowledged change is reverted

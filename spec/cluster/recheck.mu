@@ -4,11 +4,12 @@
 /// runs. A tick of the clock therefore runs it only if a failure may have expired, or after `cluster-recheck-interval`.
 
 use policy/cib: Cib, NodeEntry
-use policy/state: SchedulerState
-use policy/unpack/failures: failureTimeoutOf
+use policy/state: SchedulerState, allNamed
+use policy/unpack/failures: failCountOn, failureTimeoutOf, unexpiredFailCount
 use policy/values: NameValueSet, durationValue, emptyContext, merged
 use cluster/outcomes: nodeHistoryOf
 use cluster/peers: isOnline
+use cluster/steps: Step, StepCommand
 
 fn setsFailureTimeout(blocks: list<NameValueSet>): bool = exists b in blocks: "failure-timeout" in keys(b.values)
 
@@ -48,4 +49,23 @@ fn nextExpiryIn(work: SchedulerState): int? {
     expiries := expiries + { times[work.resources[r].name] + failureTimeoutOf(work, r) + 1 for r in failed }
   }
   return first([t for t in expiries where t > work.cib.now])
+}
+
+/// Steps that clear the expired fail counts. The scheduler clears one only if an entry of the history is as old. But a failed migration has
+/// no time, and a demotion may have removed the record of the failure.
+fn overdueClearings(work: SchedulerState): map<int, Step> {
+  var commands: list<StepCommand> = []
+  for h in [
+    h
+    for h in indices(work.nodes)
+    where work.cib.nodes[h].failures != [] and work.nodes[h].online and not work.nodes[h].unclean
+  ] {
+    for name in { f.name for f in work.cib.nodes[h].failures } {
+      let failed = [r for r in allNamed(work, name) where failCountOn(work, r, h).count > 0]
+      if failed != [] and forall r in failed: unexpiredFailCount(work, r, h, failureTimeoutOf(work, r)).count == 0 {
+        commands := append(commands, ClearFailCount(host: h, name: name))
+      }
+    }
+  }
+  return { i: Step(command: commands[i], action: -1, after: {}, begun: false) for i in indices(commands) }
 }

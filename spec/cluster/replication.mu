@@ -31,7 +31,7 @@ use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announce
   mappingOf, ringNodesOf, withMapping
 use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
 use cluster/revisions: Revision, descends, extended, older
-use cluster/versions: protocolVersion
+use cluster/versions: oldestProtocol, protocolVersion
 use cluster/replication/storage: CheckSpace, RequestKey
 use cluster/roster: withNodesChanged
 use cluster/provenance: Home
@@ -239,6 +239,7 @@ machine Replicator {
         offers[from] := Offer(revision: theirs, served: running, protocol: version)
         when replicas subset keys(offers) else "some members have not offered their revision yet"
         protocol := min([offer.protocol for _, offer in offers])
+        when protocol >= oldestProtocol else "a member's release is too old, as `cluster/versions` reports"
         emit ProtocolAgreed(protocol)
         let admitted = admitMembers()
         if admitted and allHaveIt() {
@@ -254,7 +255,10 @@ machine Replicator {
         folder,
         theirs
       )
-      CibSync(ring, given) where ring == synced and not wantsCib => adopt(given, isForeignTo(from))
+      CibSync(ring, given) where ring == synced and not wantsCib and protocol >= oldestProtocol => adopt(
+        given,
+        isForeignTo(from)
+      )
       CibSupplied(ring, given) where ring == synced and wantsCib => {
         wantsCib := false
         let complete = correct(given, listedRingNodes())

@@ -8,7 +8,7 @@ use policy/unpack/failures: operationOptions
 use policy/unpack/resources: promotedMax
 use policy/scheduler: Transition, schedule
 use policy/scores: infinity
-use policy/state: Action, ActionKey, Resource, Task, SchedulerState, promoted, stopped, topOf
+use policy/state: Action, ActionKey, Resource, Task, SchedulerState, allNamed, promoted, stopped, topOf
 use policy/values: durationValue
 
 /// The action of a step. `host` is a node's index in the CIB.
@@ -169,14 +169,12 @@ fn isPseudoOrPostNotification(step: Step): bool = match step.command {
   other => other == PseudoAction
 }
 
-/// Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze`, and under `demote` if `demoting` is set. The
+/// Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze` or `demote`. The
 /// scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
 /// on an unfenced node outside the partition, so it is only stopped.
-fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState, demoting: bool): map<int, Step> {
+fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState): map<int, Step> {
   let policy = work.options.noQuorumPolicy
-  if work.options.quorate or not (policy == Freeze or demoting and policy == DemoteAll) {
-    return steps
-  }
+  if work.options.quorate or not (policy == Freeze or policy == DemoteAll) { return steps }
   return
     steps
       - withSuccessors(
@@ -208,6 +206,33 @@ fn clearingsIn(steps: map<int, Step>, cib: Cib): map<int, Step> =
       _ => false
     }
   }
+
+/// Whether a stop replaces a failed action whose fail count has been cleared. Until then its `on-fail` may keep the resource stopped.
+fn endsClearedFailure(steps: map<int, Step>, cib: Cib): bool =
+  exists _, s in steps:
+    match s.command {
+      RunOperation(h, job) where job.task == "stop" => hasClearedFailure(outcomesOf(nodeHistoryOf(cib.nodes[h]), job))
+      _ => false
+    }
+fn hasClearedFailure(entries: list<OpHistoryEntry>): bool =
+  (exists o in entries: isActionEntry(o) and showsFailure(o)) and no o in entries: o.isLastFailure
+
+/// Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped.
+fn fencesAwayFailure(steps: map<int, Step>, work: SchedulerState): bool {
+  var names: set<text> = {}
+  for _, s in steps {
+    if s.command is FenceNode(h, _) and not isOnline(work.cib.nodes[h]) {
+      names :=
+        names
+          + {
+            one.name
+            for one in nodeHistoryOf(work.cib.nodes[h]).histories
+            where exists o in one.entries: showsFailure(o)
+          }
+    }
+  }
+  return exists name in names: forall r in allNamed(work, name): work.resources[r].assignedNode == None
+}
 
 /// For each host, the action of the fencing step that has begun.
 fn fencingIn(steps: map<int, Step>): map<int, text> {

@@ -118,8 +118,7 @@ fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<in
 /// The steps that need no fencing of an absent node, which a starting cluster still waits for.
 fn withoutStartupFencing(steps: map<int, Step>, cib: Cib): map<int, Step> =
   steps - withSuccessors(steps, { id for id, s in steps where fencesAbsentNode(s, cib) })
-/// Lets the fencing of members go ahead without that of absent nodes, after which the scheduler may have ordered it. `DeadmanAtStartup`
-/// (cluster/models/leases) checks that.
+/// Lets the fencing of members go ahead without that of absent nodes, after which the scheduler may have ordered it.
 fn fencingMembersFirst(steps: map<int, Step>, cib: Cib): map<int, Step> {
   let absent = { id for id, s in steps where fencesAbsentNode(s, cib) }
   return { id: if s.command is FenceNode(_, _) then s with { after: s.after - absent } else s for id, s in steps }
@@ -187,7 +186,7 @@ fn afterOpposites(given: map<int, Step>, cib: Cib): map<int, Step> {
 }
 
 /// Removes the starts and promotions of resources whose opposite may be active. The scheduler holds back only an inactive resource, and
-/// would recover one whose probe has failed. `NotOwningProbeFails` (cluster/models/unowned) checks that.
+/// would recover one whose probe has failed.
 fn withoutWaitingStarts(steps: map<int, Step>, work: SchedulerState): map<int, Step> {
   var held: set<int> = {}
   for t in waitingIn(work) {
@@ -202,7 +201,7 @@ fn withoutWaitingStarts(steps: map<int, Step>, work: SchedulerState): map<int, S
 /// that one.
 fn handsOver(work: SchedulerState, steps: map<int, Step>): bool = waitingIn(work) != [] and endsAnyRole(steps)
 
-/// The same for the fencing of a node, which implies the stops there. `NotOwningAfterFencing` (cluster/models/unowned) checks that.
+/// The same for the fencing of a node, which implies the stops there.
 fn handsOverByFencing(work: SchedulerState, steps: map<int, Step>): bool =
   waitingIn(work) != [] and exists _, s in steps: s.command is FenceNode(_, _) and not s.command is FenceNode(_, "on")
 

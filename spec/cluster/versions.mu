@@ -10,32 +10,19 @@
 /// the cluster has used it. Nodes can then be upgraded one at a time, and go back until the last one has been upgraded.
 
 use totem/types: Deliver, Multicast, Regular, SyncDone
+use cluster/messages: Announced
 
 /// Increment this whenever the messages or the decisions derived from them change.
 const protocolVersion: int = 9
-/// From this version on, a recovery waits for a resource with the opposite ticket constraint.
-const oppositesProtocol: int = 5
-/// From this version on, a partial transition does not repeat its notifications while it waits for fencing.
-const notifiesOnceProtocol: int = 6
-/// From this version on, a reload that a migration has replaced follows once the resource is stopped on the source.
-const reloadFollowsProtocol: int = 6
-/// From this version on, a starting cluster fences a member for a lost ticket without waiting for the fencing of absent nodes.
-const membersFirstProtocol: int = 6
-/// From this version on, a transition follows the fencing of a node that ran a resource with the opposite ticket constraint.
-const fencedOppositeProtocol: int = 6
-/// From this version on, a failed probe does not lead to a start without quorum under `no-quorum-policy=demote`.
-const demotedProbeProtocol: int = 6
-/// From this version on, no transition follows the recovery of a failed promotion if another instance has taken the role.
-const keepsPromotedProtocol: int = 7
-/// From this version on, a promotion that keeps failing is repeated after growing pauses, also without a promotion score.
-const backOffProtocol: int = 8
-/// From this version on, a failure expires at the end of its `failure-timeout`, rather than at the next tick.
-const timelyExpiryProtocol: int = 8
+/// The version of the previous release. A rolling upgrade spans one release, so a ring with an older member does nothing.
+const oldestProtocol: int = 8
+/// From this version on, activations pass the gate, members compare their plans, and a node pauses after failed promotions.
+const gateProtocol: int = 9
 /// From this version on, any member may unfence a node, also at an operator's request, and each call of `on` needs the members' consent.
 const unfencingProtocol: int = 9
 /// From this version on, members agree on the name of each node, and set the state of another cluster aside.
 const identityProtocol: int = 9
-/// The oldest version that this one can work with. The group's name in `cluster/stacks` ends in this number.
+/// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 
 /// These group names never change. An announcement carries the sender's generation in the process id field. Versions 1 and 2 announce
@@ -76,6 +63,10 @@ machine Versions {
       GroupMcast(group, _, _, _) where group == unversionedGroup => note(peer, None)
       _ => ignore "the message shows no other version"
     }
+  }
+  on Announced(msg, from) {
+    when msg is RevisionOffer(_, _, _, version) and version < oldestProtocol else "the message shows no older version"
+    note(from, Some(version))
   }
   routine note(node: Node, version: int?) {
     when node not in keys(foreign) else "once on each ring"

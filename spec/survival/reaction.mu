@@ -4,11 +4,8 @@
 use cluster/outcomes: historyOf, isActionEntry, withReloadDue, AgentResult, Job, NodeHistory, withAgentResult,
   withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
-use cluster/probes-first: onlyStarts, urgentAmong
-use cluster/steps: StepCommand, Step, clearingsIn, isOfPromotable, necessaryFor, revealsPromotionScore,
-  startsAfterFailure, startsBesidePromoted, stepsIn
+use cluster/steps: StepCommand, Step, readySteps, stepsIn
 use policy/cib: Cib, History, Promotion
-use policy/constraints/unowned: oppositesIn
 use policy/scheduler: Transition, schedule
 use policy/unpack/nodes: isSatellite
 use policy/state: SchedulerState
@@ -38,9 +35,15 @@ type TransitionResult as "Round" = {
 
 fn planOf(cib: Cib): Plan {
   let transition = schedule(cib)
-  let steps = { id: withGuestFencing(transition.work, id, s) for id, s in executableSteps(transition) }
+  return planWith(
+    { id: withGuestFencing(transition.work, id, s) for id, s in executableSteps(transition) },
+    transition.work
+  )
+}
+
+fn planWith(steps: map<int, Step>, work: SchedulerState): Plan {
   let quiescent = forall _, s in steps: not changesState(s.command)
-  return Plan(steps: if quiescent then {} else steps, survey: surveyOf(transition.work, quiescent))
+  return Plan(steps: if quiescent then {} else steps, survey: surveyOf(work, quiescent))
 }
 
 /// The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
@@ -81,7 +84,7 @@ fn executePlan(given: ClusterState, plan: Plan, fencer: Fencer): TransitionResul
   var result = TransitionResult(cluster: given, done: [], unanswered: {}, failed: {}, reloadsDue: {})
   var left = plan.steps
   var stuck: set<int> = {}
-  var ready = readyIn(left, stuck)
+  var ready = nextIn(left, stuck)
   while ready != {} and result.failed == {} limit 100_000 {
     for id in ready {
       match left[id].command {
@@ -96,49 +99,16 @@ fn executePlan(given: ClusterState, plan: Plan, fencer: Fencer): TransitionResul
       }
     }
     left := left - ready
-    ready := readyIn(left, stuck)
+    ready := nextIn(left, stuck)
   }
   return result
 }
 
-/// The part of a plan that the controller executes before it runs the scheduler again: the clearing of fail counts, or else the probes that
-/// make promotion scores count, if the plan does more than start resources (see `cluster/probes-first`).
-fn firstPartOf(plan: Plan, cib: Cib): Plan {
-  let clearings = clearingsIn(plan.steps, cib)
-  if clearings != {} { return plan with { steps: clearings } }
-  let probes = { id for id, s in plan.steps where revealsPromotionScore(s.command, cib) }
-  if probes == {} or onlyStarts(plan.steps) { return plan }
-  return plan with { steps: necessaryFor(plan.steps, probes + urgentAmong(plan.steps, cib)) }
+/// The steps that begin next. Only a plan of Muster's controller can have a cycle, which `readySteps` breaks.
+fn nextIn(left: map<int, Step>, stuck: set<int>): set<int> {
+  let ready = readyIn(left, stuck)
+  return if ready == {} and stuck == {} then toSet(readySteps(left)) else ready
 }
-
-/// Whether the controller computes another transition after this one without a further event, as `cluster/controller/transition` does.
-/// It does not if all went as planned. The scheduler may then still have actions, which wait for the next event.
-fn causesTransition(before: Cib, result: TransitionResult): bool {
-  let cib = result.cluster.cib
-  return
-    result.failed != {}
-      or result.reloadsDue != {}
-      or result.unanswered != {}
-      or [n.promotions for n in before.nodes] != [n.promotions for n in cib.nodes]
-      or exists action in result.done:
-        match action {
-          RunOperation(_, job) =>
-            (
-              job.task == "demote"
-                and exists n in cib.nodes:
-                  exists h in nodeHistoryOf(n).histories: h.changedSinceStart == Some(Reloadable)
-            )
-              or job.task in { "stop", "demote" } and oppositesIn(cib) != []
-              or job.type == "remote"
-              or revealsPromotionScore(action, before)
-              or startsAfterFailure(action, before) and leavesRoleVacant(action, schedule(before).work)
-          CancelOperation(_, _) => false
-          _ => true
-        }
-}
-
-fn leavesRoleVacant(start: StepCommand, work: SchedulerState): bool =
-  isOfPromotable(start, work) and not startsBesidePromoted(start, work)
 
 /// The steps in `left` that have no predecessor in `left` or `stuck`.
 fn readyIn(left: map<int, Step>, stuck: set<int>): set<int> {

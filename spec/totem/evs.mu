@@ -42,7 +42,7 @@
 ///   (src/docs/check/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
 ///   but predates its ring.
 
-use totem/types: Ring, Body, SequencedMessage, Leave
+use totem/types: Ring, Body, SequencedMessage, Leave, RenewRing
 use totem/evs/messages: RetransmitRequest, Entry, Token, Mcast, Join, HoldCancel, SavedToken, Sequenced, RingExhausted,
   ringSuccessor
 
@@ -254,6 +254,11 @@ machine Evs {
   /// those of corosync, so this node reports the one that the others will.
   routine renew() {
     emit RingExhausted(ring)
+    enterGather(JoinInOperational)
+  }
+
+  on RenewRing {
+    when phase == Operational else "a new ring is forming already"
     enterGather(JoinInOperational)
   }
 

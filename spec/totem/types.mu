@@ -131,6 +131,8 @@ signal Installed(ring: Ring, members: set<Node>)
 signal SyncDone(ring: Ring)
 /// Down: the node is about to stop; its peers need not wait for a timeout.
 signal Leave
+/// Down: form a new ring with the same members, so that the services synchronise again.
+signal RenewRing
 
 // ------------------------------------------------------------------ between the packing layer and the services
 

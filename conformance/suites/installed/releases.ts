@@ -38,7 +38,7 @@ const newMessage: readonly (readonly [string, string, string])[] = [
   ['spec/cluster/messages.mu', '  | HasDigest', '  | Greeting\n$&'],
   [
     'spec/cluster/replication.mu',
-    '        if allHaveIt() {',
+    '        let admitted = admitMembers()',
     `        if protocol > ${protocolVersion} { emit Announce(msg: Greeting) }\n$&`,
   ],
   [

@@ -5,7 +5,7 @@ import { datesAfterRestart } from './dates.ts'
 import { defaults } from './defaults.ts'
 import { exporter } from './exporter.ts'
 import { lifeCycles } from './life-cycle.ts'
-import { rollingUpgrade } from './rolling-upgrade.ts'
+import { rollingUpgrades } from './rolling-upgrade.ts'
 import { setups } from './setup.ts'
 import { chromium, statusPage } from './status-page.ts'
 import { takeovers } from './takeover.ts'
@@ -18,7 +18,7 @@ export function installed(): Promise<SuiteResult> {
     suite: 'installed',
     // The longest first.
     scenarios: [
-      rollingUpgrade,
+      ...rollingUpgrades,
       ...takeovers,
       ...upgrades,
       datesAfterRestart,

@@ -71,6 +71,8 @@ import {
 import {
   type Regular,
   RegularShape,
+  type RenewRing,
+  RenewRingShape,
   type Ring,
   RingShape,
   type SyncDone,
@@ -131,13 +133,19 @@ export type Switched = Rec & { readonly kind: 'Switched'; readonly node: NodeId 
 /** spec/cluster/models/abstract-ring.mu:30 */
 export type KillDaemon = Rec & { readonly kind: 'KillDaemon' }
 
-/** spec/cluster/models/abstract-ring.mu:32 */
-export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
+/** spec/cluster/models/abstract-ring.mu:31 */
+export type Renew = Rec & { readonly kind: 'Renew' }
 
 /** spec/cluster/models/abstract-ring.mu:33 */
+export type Gone = Rec & { readonly kind: 'Gone'; readonly peer: NodeId }
+
+/** spec/cluster/models/abstract-ring.mu:34 */
+export type JoinRing = Rec & { readonly kind: 'JoinRing' }
+
+/** spec/cluster/models/abstract-ring.mu:35 */
 export type Booted = Rec & { readonly kind: 'Booted'; readonly boots: number }
 
-/** The daemon of this node ends. (spec/cluster/models/abstract-ring.mu:35) */
+/** The daemon of this node ends. (spec/cluster/models/abstract-ring.mu:37) */
 export type Dark = Rec & { readonly kind: 'Dark' }
 
 /**
@@ -146,38 +154,38 @@ export type Dark = Rec & { readonly kind: 'Dark' }
  * next message of another member, which the rest receive only in the transitional configuration. `LoseToken`: a node's ring forms again, with the same members.
  * `BootAlone`: the next daemon to start forms a ring of its own. `BootTogether`: it forms none until another has started.
  * `Mend`: the network heals. `Unplug`: a machine loses its power. `KillAll`: all daemons are killed.
- * (spec/cluster/models/abstract-ring.mu:42)
+ * (spec/cluster/models/abstract-ring.mu:44)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:43 */
+/** spec/cluster/models/abstract-ring.mu:45 */
 export type Tear = Rec & { readonly kind: 'Tear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:44 */
+/** spec/cluster/models/abstract-ring.mu:46 */
 export type Straddle = Rec & { readonly kind: 'Straddle'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:45 */
+/** spec/cluster/models/abstract-ring.mu:47 */
 export type Overhear = Rec & { readonly kind: 'Overhear'; readonly alone: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:46 */
+/** spec/cluster/models/abstract-ring.mu:48 */
 export type LoseToken = Rec & { readonly kind: 'LoseToken'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:47 */
+/** spec/cluster/models/abstract-ring.mu:49 */
 export type BootAlone = Rec & { readonly kind: 'BootAlone' }
 
-/** spec/cluster/models/abstract-ring.mu:48 */
+/** spec/cluster/models/abstract-ring.mu:50 */
 export type BootTogether = Rec & { readonly kind: 'BootTogether' }
 
-/** spec/cluster/models/abstract-ring.mu:49 */
+/** spec/cluster/models/abstract-ring.mu:51 */
 export type Mend = Rec & { readonly kind: 'Mend' }
 
-/** spec/cluster/models/abstract-ring.mu:50 */
+/** spec/cluster/models/abstract-ring.mu:52 */
 export type Unplug = Rec & { readonly kind: 'Unplug'; readonly node: NodeId }
 
-/** spec/cluster/models/abstract-ring.mu:51 */
+/** spec/cluster/models/abstract-ring.mu:53 */
 export type KillAll = Rec & { readonly kind: 'KillAll' }
 
-/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:53) */
+/** The daemon of this node is killed. (spec/cluster/models/abstract-ring.mu:55) */
 export type Kill = Rec & { readonly kind: 'Kill' }
 
 export const SaidShape: RecordShape = {
@@ -250,12 +258,16 @@ export const SwitchedShape: RecordShape = {
 
 export const KillDaemonShape: RecordShape = { kind: 'record', name: 'KillDaemon', tag: true, fields: [] }
 
+export const RenewShape: RecordShape = { kind: 'record', name: 'Renew', tag: true, fields: [] }
+
 export const GoneShape: RecordShape = {
   kind: 'record',
   name: 'Gone',
   tag: true,
   fields: [{ name: 'peer', shape: { kind: 'node' } }],
 }
+
+export const JoinRingShape: RecordShape = { kind: 'record', name: 'JoinRing', tag: true, fields: [] }
 
 export const BootedShape: RecordShape = {
   kind: 'record',
@@ -335,6 +347,7 @@ const Topology$ = maker<Topology>('levels', 'devices')
 const PoweredOn$ = maker<PoweredOn>('kind', 'machine')
 const Welcome$ = maker<Welcome>('kind', 'boots')
 const ContactLost$ = maker<ContactLost>('kind', 'machines')
+const LoseToken$ = maker<LoseToken>('kind', 'node')
 const KillDaemon$ = maker<KillDaemon>('kind')
 const Synced$ = maker<Synced>('kind', 'members')
 const Said$ = maker<Said>('word', 'from')
@@ -346,6 +359,7 @@ const Formed$ = maker<Formed>('kind', 'ring', 'members')
 const switches$ = maker<Switches>('kind', 'node')
 const tells$ = maker<Tells>('kind', 'node')
 const Here$ = maker<Here>('kind')
+const Renew$ = maker<Renew>('kind')
 const Booted$ = maker<Booted>('kind', 'boots')
 const Carry$ = maker<Carry>('kind', 'word')
 const Transitional$ = maker<Transitional>('kind', 'ring', 'members')
@@ -395,7 +409,7 @@ export const outdatedList: Topology = Topology$({
 
 /**
  * Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
- * (spec/cluster/models/abstract-ring.mu:56)
+ * (spec/cluster/models/abstract-ring.mu:58)
  */
 export function isRound(msg: CibWord): boolean {
   return msg.kind === 'Offers' ||
@@ -408,6 +422,8 @@ export function isRound(msg: CibWord): boolean {
 export interface RoomConfig {
   /** Machines that have a power switch, and are in no ring. */
   readonly outside: SortedSet<NodeId>
+  /** A starting daemon reaches only the ring of this node, if that has one. */
+  readonly neighbour: NodeId | null
 }
 
 export interface RoomState {
@@ -497,6 +513,7 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .with('Straddle', () => (x, { body }) => onStraddle(x, body as Straddle))
     .with('Overhear', () => (x, { body }) => onOverhear(x, body as Overhear))
     .with('LoseToken', () => (x, { body }) => onLoseToken(x, body as LoseToken))
+    .with('Renew', () => (x, { from }) => onRenew(x, from))
     .with('BootAlone', () => x => onBootAlone(x))
     .with('BootTogether', () => x => onBootTogether(x))
     .with('Mend', () => x => onMend(x))
@@ -508,208 +525,227 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:97 */
+/** spec/cluster/models/abstract-ring.mu:101 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
   if (x.asked(18, has(state.off, peer))) {
     state.off = x.wrote(19, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(20, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '100:22')))
+    state.boots = x.wrote(20, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '104:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
   if (x.asked(21, has(config.outside, peer))) {
     state.present = x.wrote(22, union(state.present, setOf<NodeId>([peer])))
-  } else if (x.asked(23, state.bootsAlone)) {
-    state.bootsAlone = x.wrote(24, false)
-    x.emit(ContactLost$({ kind: 'ContactLost', machines: union(keysOf(state.rings), setOf<NodeId>([peer])) }))
-    form(x, setOf<NodeId>([peer]))
-  } else if (x.asked(25, state.bootsTogether)) {
-    state.bootsTogether = x.wrote(26, false)
-    state.gathering = x.wrote(27, union(state.gathering, setOf<NodeId>([peer])))
   } else {
-    form(x, union(union(keysOf(state.rings), state.gathering), setOf<NodeId>([peer])))
-    state.gathering = x.wrote(28, emptySet<NodeId>())
+    const other = config.neighbour
+    matched: {
+      if (other !== null) {
+        if (x.asked(23, has(state.rings, other))) {
+          form(x, union(peersOf(x, other), setOf<NodeId>([peer])))
+          break matched
+        }
+      }
+      {
+        if (x.asked(24, state.bootsAlone)) {
+          state.bootsAlone = x.wrote(25, false)
+          x.emit(ContactLost$({ kind: 'ContactLost', machines: union(keysOf(state.rings), setOf<NodeId>([peer])) }))
+          form(x, setOf<NodeId>([peer]))
+        } else if (x.asked(26, state.bootsTogether)) {
+          state.bootsTogether = x.wrote(27, false)
+          state.gathering = x.wrote(28, union(state.gathering, setOf<NodeId>([peer])))
+        } else {
+          form(x, union(union(keysOf(state.rings), state.gathering), setOf<NodeId>([peer])))
+          state.gathering = x.wrote(29, emptySet<NodeId>())
+        }
+        break matched
+      }
+    }
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:118 */
+/** spec/cluster/models/abstract-ring.mu:124 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
-  state.dying = x.wrote(29, without(state.dying, setOf<NodeId>([peer])))
-  state.present = x.wrote(30, without(state.present, setOf<NodeId>([peer])))
-  state.gathering = x.wrote(31, without(state.gathering, setOf<NodeId>([peer])))
-  if (x.asked(32, has(keysOf(state.switched), peer))) {
+  state.dying = x.wrote(30, without(state.dying, setOf<NodeId>([peer])))
+  state.present = x.wrote(31, without(state.present, setOf<NodeId>([peer])))
+  state.gathering = x.wrote(32, without(state.gathering, setOf<NodeId>([peer])))
+  if (x.asked(33, has(keysOf(state.switched), peer))) {
     powerOff(x, peer)
   }
-  if (x.asked(33, has(keysOf(state.rings), peer))) {
+  if (x.asked(34, has(keysOf(state.rings), peer))) {
     withoutOfRoom(x, peer)
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:125 */
+/** spec/cluster/models/abstract-ring.mu:131 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/cluster/models/abstract-ring.mu:126 */
+/** spec/cluster/models/abstract-ring.mu:132 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
-  state.torn = x.wrote(34, setOf<NodeId>([alone]))
+  state.torn = x.wrote(35, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:127 */
+/** spec/cluster/models/abstract-ring.mu:133 */
 function onStraddle(x: RoomWork, { alone }: Straddle): void {
   const { state } = x
-  state.torn = x.wrote(35, setOf<NodeId>([alone]))
-  state.straddled = x.wrote(36, true)
+  state.torn = x.wrote(36, setOf<NodeId>([alone]))
+  state.straddled = x.wrote(37, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:131 */
+/** spec/cluster/models/abstract-ring.mu:137 */
 function onOverhear(x: RoomWork, { alone }: Overhear): void {
   const { state } = x
-  state.torn = x.wrote(37, setOf<NodeId>([alone]))
-  state.overhears = x.wrote(38, true)
+  state.torn = x.wrote(38, setOf<NodeId>([alone]))
+  state.overhears = x.wrote(39, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:135 */
+/** spec/cluster/models/abstract-ring.mu:141 */
 function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   const { state } = x
-  if (x.asked(39, has(keysOf(state.rings), node))) {
+  if (x.asked(40, has(keysOf(state.rings), node))) {
     form(x, peersOf(x, node))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:138 */
+/** spec/cluster/models/abstract-ring.mu:144 */
+function onRenew(x: RoomWork, peer: NodeId): void {
+  x.emit(LoseToken$({ kind: 'LoseToken', node: peer }))
+}
+
+/** spec/cluster/models/abstract-ring.mu:145 */
 function onBootAlone(x: RoomWork): void {
   const { state } = x
-  state.bootsAlone = x.wrote(40, true)
+  state.bootsAlone = x.wrote(41, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:139 */
+/** spec/cluster/models/abstract-ring.mu:146 */
 function onBootTogether(x: RoomWork): void {
   const { state } = x
-  state.bootsTogether = x.wrote(41, true)
+  state.bootsTogether = x.wrote(42, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:140 */
+/** spec/cluster/models/abstract-ring.mu:147 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
   if (!x.asked(
-    42,
+    43,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '141:38'), valueAt(state.rings, b, '141:50'))
+        b => !same(valueAt(state.rings, a, '148:38'), valueAt(state.rings, b, '148:50'))
       )
     ),
-  )) return x.refuse(42)
+  )) return x.refuse(43)
   form(x, keysOf(state.rings))
 }
 
-/** spec/cluster/models/abstract-ring.mu:144 */
+/** spec/cluster/models/abstract-ring.mu:151 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
   if (!x.asked(
-    43,
+    44,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '145:38'), valueAt(state.rings, b, '145:50'))
+        b => same(valueAt(state.rings, a, '152:38'), valueAt(state.rings, b, '152:50'))
       )
     ),
-  )) return x.refuse(43)
+  )) return x.refuse(44)
   x.emit(ContactLost$({ kind: 'ContactLost', machines: keysOf(state.rings) }))
   x.send(KillDaemon$({ kind: 'KillDaemon' }), keysOf(state.rings))
-  state.dying = x.wrote(44, keysOf(state.rings))
-  state.rings = x.wrote(45, emptyMap<NodeId, Ring>())
-  state.rounds = x.wrote(46, emptyMap<NodeId, List<CibWord>>())
-  state.unready = x.wrote(47, emptySet<NodeId>())
-  state.carried = x.wrote(48, emptyMap<NodeId, List<CibWord>>())
+  state.dying = x.wrote(45, keysOf(state.rings))
+  state.rings = x.wrote(46, emptyMap<NodeId, Ring>())
+  state.rounds = x.wrote(47, emptyMap<NodeId, List<CibWord>>())
+  state.unready = x.wrote(48, emptySet<NodeId>())
+  state.carried = x.wrote(49, emptyMap<NodeId, List<CibWord>>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:154 */
+/** spec/cluster/models/abstract-ring.mu:161 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:155 */
+/** spec/cluster/models/abstract-ring.mu:162 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([node]) }))
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:202 */
+/** spec/cluster/models/abstract-ring.mu:209 */
 function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const { state } = x
   // the next ring has interrupted the synchronisation
-  if (!x.asked(49, same(get(state.rings, peer), ring))) return x.refuse(49)
-  state.unready = x.wrote(50, without(state.unready, setOf<NodeId>([peer])))
+  if (!x.asked(50, same(get(state.rings, peer), ring))) return x.refuse(50)
+  state.unready = x.wrote(51, without(state.unready, setOf<NodeId>([peer])))
   const view = peersOf(x, peer)
-  if (!x.asked(51, !meets(state.unready, view))) return x.refuse(51) // other members are not ready
+  if (!x.asked(52, !meets(state.unready, view))) return x.refuse(52) // other members are not ready
   x.send(Synced$({ kind: 'Synced', members: view }), view)
   let words: List<Said> = List.of<Said>()
   for (const [n, queue] of pairs(keepKeys(state.carried, view))) {
     words = concat(words, new List<Said>(queue.items.map(msg => Said$({ word: msg, from: n }))))
   }
-  if (x.asked(52, size(words) !== 0)) {
+  if (x.asked(53, size(words) !== 0)) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
   }
-  state.carried = x.wrote(53, dropKeys(state.carried, view))
+  state.carried = x.wrote(54, dropKeys(state.carried, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:216 */
+/** spec/cluster/models/abstract-ring.mu:223 */
 function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(54, has(keysOf(state.rings), peer))) return x.refuse(54) // its daemon is being killed
-  if (x.asked(55, has(state.unready, peer))) {
-    state.carried = x.wrote(56, put(state.carried, peer, append(get(state.carried, peer) ?? List.of<CibWord>(), msg)))
+  if (!x.asked(55, has(keysOf(state.rings), peer))) return x.refuse(55) // its daemon is being killed
+  if (x.asked(56, has(state.unready, peer))) {
+    state.carried = x.wrote(57, put(state.carried, peer, append(get(state.carried, peer) ?? List.of<CibWord>(), msg)))
     return
   }
   const view = peersOf(x, peer)
-  state.rounds = x.wrote(57, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
+  state.rounds = x.wrote(58, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
   let words: List<Said> = List.of<Said>()
-  for (let turn = 0; x.asked(58, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '225:5')
+  for (let turn = 0; x.asked(59, size(due(x, view)) !== 0); turn++) {
+    round(turn, 100, '232:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '227:45'), 0, '227:45'), from: n })),
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '234:45'), 0, '234:45'), from: n })),
       ),
     )
     state.rounds = x.wrote(
-      59,
+      60,
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<CibWord>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '228:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '228:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '235:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '235:46'), 1)] as const
           ),
         ),
       ),
     )
   }
-  if (!x.asked(60, size(words) !== 0)) return x.refuse(60) // the round is not complete
-  if (x.asked(61, state.overhears && subset(state.torn, without(view, setOf<NodeId>([peer]))))) {
+  if (!x.asked(61, size(words) !== 0)) return x.refuse(61) // the round is not complete
+  if (x.asked(62, state.overhears && subset(state.torn, without(view, setOf<NodeId>([peer]))))) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), state.torn)
     x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, state.torn))
-    part(x, min(state.torn, '234:12'))
-    state.torn = x.wrote(62, emptySet<NodeId>())
-    state.overhears = x.wrote(63, false)
-  } else if (x.asked(64, has(state.torn, peer) && !state.overhears)) {
+    part(x, min(state.torn, '241:12'))
+    state.torn = x.wrote(63, emptySet<NodeId>())
+    state.overhears = x.wrote(64, false)
+  } else if (x.asked(65, has(state.torn, peer) && !state.overhears)) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), peer)
-    if (x.asked(65, state.straddled)) {
+    if (x.asked(66, state.straddled)) {
       x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, setOf<NodeId>([peer])))
     }
-    state.torn = x.wrote(66, emptySet<NodeId>())
-    state.straddled = x.wrote(67, false)
+    state.torn = x.wrote(67, emptySet<NodeId>())
+    state.straddled = x.wrote(68, false)
     part(x, peer)
   } else {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), view)
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:160 */
+/** spec/cluster/models/abstract-ring.mu:167 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -729,16 +765,16 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:172 */
+/** spec/cluster/models/abstract-ring.mu:179 */
 function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '175:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '182:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/abstract-ring.mu:179 */
+/** spec/cluster/models/abstract-ring.mu:186 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   // the node shares a ring with no other node
@@ -748,7 +784,7 @@ function part(x: RoomWork, alone: NodeId): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:185 */
+/** spec/cluster/models/abstract-ring.mu:192 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
@@ -761,11 +797,11 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:193 */
+/** spec/cluster/models/abstract-ring.mu:200 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(13, int(state.highest + 1, '194:16'))
-  const ring = Ring$({ rep: min(view, '195:26'), seq: state.highest })
+  state.highest = x.wrote(13, int(state.highest + 1, '201:16'))
+  const ring = Ring$({ rep: min(view, '202:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
   state.rings = x.wrote(14, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
   state.unready = x.wrote(15, union(state.unready, view))
@@ -775,17 +811,17 @@ function form(x: RoomWork, view: SortedSet<NodeId>): void {
   state.rounds = x.wrote(17, dropKeys(state.rounds, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:95 */
+/** spec/cluster/models/abstract-ring.mu:99 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '95:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '99:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/cluster/models/abstract-ring.mu:247 */
+/** spec/cluster/models/abstract-ring.mu:254 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '248:68'))).map(
+    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '255:68'))).map(
       ([n, queue]) => n
     ),
   )
@@ -795,82 +831,85 @@ function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId>
 const settingsOfRoom: Settings<RoomConfig> = {
   fields: [
     { name: 'outside', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
+    { name: 'neighbour', shape: { kind: 'option', of: { kind: 'node' } }, optional: true },
   ],
   defaults: {
     outside: () => emptySet<NodeId>(),
+    neighbour: () => null,
   },
   requires: [],
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 162, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 163, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 166, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 167, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 168, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 173, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 176, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 180, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 187, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 188, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'assign', file, line: 189, column: 5, text: 'unready := unready - { node }', field: 'unready' },
-  /* 11 */ { kind: 'assign', file, line: 190, column: 5, text: 'carried := carried - { node }', field: 'carried' },
-  /* 12 */ { kind: 'if', file, line: 191, column: 8, text: 'others != {}' },
-  /* 13 */ { kind: 'assign', file, line: 194, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 14 */ { kind: 'assign', file, line: 197, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 15 */ { kind: 'assign', file, line: 198, column: 5, text: 'unready := unready + view', field: 'unready' },
-  /* 16 */ { kind: 'assign', file, line: 199, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
-  /* 17 */ { kind: 'assign', file, line: 200, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 18 */ { kind: 'if', file, line: 98, column: 8, text: 'peer in off' },
-  /* 19 */ { kind: 'assign', file, line: 99, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 20 */ { kind: 'assign', file, line: 100, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 21 */ { kind: 'if', file, line: 104, column: 8, text: 'peer in config.outside' },
-  /* 22 */ { kind: 'assign', file, line: 105, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 23 */ { kind: 'if', file, line: 106, column: 15, text: 'bootsAlone' },
-  /* 24 */ { kind: 'assign', file, line: 107, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
-  /* 25 */ { kind: 'if', file, line: 110, column: 15, text: 'bootsTogether' },
-  /* 26 */ { kind: 'assign', file, line: 111, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
-  /* 27 */ { kind: 'assign', file, line: 112, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
-  /* 28 */ { kind: 'assign', file, line: 115, column: 7, text: 'gathering := {}', field: 'gathering' },
-  /* 29 */ { kind: 'assign', file, line: 119, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 30 */ { kind: 'assign', file, line: 120, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 31 */ { kind: 'assign', file, line: 121, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
-  /* 32 */ { kind: 'if', file, line: 122, column: 8, text: 'peer in keys(switched)' },
-  /* 33 */ { kind: 'if', file, line: 123, column: 8, text: 'peer in keys(rings)' },
-  /* 34 */ { kind: 'assign', file, line: 126, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 35 */ { kind: 'assign', file, line: 128, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 36 */ { kind: 'assign', file, line: 129, column: 5, text: 'straddled := true', field: 'straddled' },
-  /* 37 */ { kind: 'assign', file, line: 132, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 38 */ { kind: 'assign', file, line: 133, column: 5, text: 'overhears := true', field: 'overhears' },
-  /* 39 */ { kind: 'if', file, line: 136, column: 8, text: 'node in keys(rings)' },
-  /* 40 */ { kind: 'assign', file, line: 138, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
-  /* 41 */ { kind: 'assign', file, line: 139, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
-  /* 42 */ { kind: 'when', file, line: 141, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 43 */ { kind: 'when', file, line: 145, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 44 */ { kind: 'assign', file, line: 148, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 45 */ { kind: 'assign', file, line: 149, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 46 */ { kind: 'assign', file, line: 150, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 47 */ { kind: 'assign', file, line: 151, column: 5, text: 'unready := {}', field: 'unready' },
-  /* 48 */ { kind: 'assign', file, line: 152, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 49 */ { kind: 'when', file, line: 203, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
-  /* 50 */ { kind: 'assign', file, line: 204, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
-  /* 51 */ { kind: 'when', file, line: 206, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
-  /* 52 */ { kind: 'if', file, line: 212, column: 8, text: 'words != []' },
-  /* 53 */ { kind: 'assign', file, line: 213, column: 5, text: 'carried := carried - view', field: 'carried' },
-  /* 54 */ { kind: 'when', file, line: 217, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
-  /* 55 */ { kind: 'if', file, line: 218, column: 8, text: 'peer in unready' },
-  /* 56 */ { kind: 'assign', file, line: 219, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
-  /* 57 */ { kind: 'assign', file, line: 223, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 58 */ { kind: 'while', file, line: 225, column: 11, text: 'due(view) != {}' },
-  /* 59 */ { kind: 'assign', file, line: 228, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 60 */ { kind: 'when', file, line: 230, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 61 */ { kind: 'if', file, line: 231, column: 8, text: 'overhears and torn subset view - { peer }' },
-  /* 62 */ { kind: 'assign', file, line: 235, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 63 */ { kind: 'assign', file, line: 236, column: 7, text: 'overhears := false', field: 'overhears' },
-  /* 64 */ { kind: 'if', file, line: 237, column: 15, text: 'peer in torn and not overhears' },
-  /* 65 */ { kind: 'if', file, line: 239, column: 10, text: 'straddled' },
-  /* 66 */ { kind: 'assign', file, line: 240, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 67 */ { kind: 'assign', file, line: 241, column: 7, text: 'straddled := false', field: 'straddled' },
+  /* 0 */ { kind: 'assign', file, line: 169, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 170, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 173, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 174, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 175, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 180, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 183, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 187, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 194, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 195, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'assign', file, line: 196, column: 5, text: 'unready := unready - { node }', field: 'unready' },
+  /* 11 */ { kind: 'assign', file, line: 197, column: 5, text: 'carried := carried - { node }', field: 'carried' },
+  /* 12 */ { kind: 'if', file, line: 198, column: 8, text: 'others != {}' },
+  /* 13 */ { kind: 'assign', file, line: 201, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 14 */ { kind: 'assign', file, line: 204, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 15 */ { kind: 'assign', file, line: 205, column: 5, text: 'unready := unready + view', field: 'unready' },
+  /* 16 */ { kind: 'assign', file, line: 206, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
+  /* 17 */ { kind: 'assign', file, line: 207, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 18 */ { kind: 'if', file, line: 102, column: 8, text: 'peer in off' },
+  /* 19 */ { kind: 'assign', file, line: 103, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 20 */ { kind: 'assign', file, line: 104, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 21 */ { kind: 'if', file, line: 108, column: 8, text: 'peer in config.outside' },
+  /* 22 */ { kind: 'assign', file, line: 109, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 23 */ { kind: 'where', file, line: 110, column: 51, text: 'other in rings' },
+  /* 24 */ { kind: 'if', file, line: 112, column: 15, text: 'bootsAlone' },
+  /* 25 */ { kind: 'assign', file, line: 113, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
+  /* 26 */ { kind: 'if', file, line: 116, column: 15, text: 'bootsTogether' },
+  /* 27 */ { kind: 'assign', file, line: 117, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
+  /* 28 */ { kind: 'assign', file, line: 118, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
+  /* 29 */ { kind: 'assign', file, line: 121, column: 7, text: 'gathering := {}', field: 'gathering' },
+  /* 30 */ { kind: 'assign', file, line: 125, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 31 */ { kind: 'assign', file, line: 126, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 32 */ { kind: 'assign', file, line: 127, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
+  /* 33 */ { kind: 'if', file, line: 128, column: 8, text: 'peer in keys(switched)' },
+  /* 34 */ { kind: 'if', file, line: 129, column: 8, text: 'peer in keys(rings)' },
+  /* 35 */ { kind: 'assign', file, line: 132, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 36 */ { kind: 'assign', file, line: 134, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 37 */ { kind: 'assign', file, line: 135, column: 5, text: 'straddled := true', field: 'straddled' },
+  /* 38 */ { kind: 'assign', file, line: 138, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 39 */ { kind: 'assign', file, line: 139, column: 5, text: 'overhears := true', field: 'overhears' },
+  /* 40 */ { kind: 'if', file, line: 142, column: 8, text: 'node in keys(rings)' },
+  /* 41 */ { kind: 'assign', file, line: 145, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
+  /* 42 */ { kind: 'assign', file, line: 146, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
+  /* 43 */ { kind: 'when', file, line: 148, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 44 */ { kind: 'when', file, line: 152, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 45 */ { kind: 'assign', file, line: 155, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 46 */ { kind: 'assign', file, line: 156, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 47 */ { kind: 'assign', file, line: 157, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 48 */ { kind: 'assign', file, line: 158, column: 5, text: 'unready := {}', field: 'unready' },
+  /* 49 */ { kind: 'assign', file, line: 159, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 50 */ { kind: 'when', file, line: 210, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
+  /* 51 */ { kind: 'assign', file, line: 211, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
+  /* 52 */ { kind: 'when', file, line: 213, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
+  /* 53 */ { kind: 'if', file, line: 219, column: 8, text: 'words != []' },
+  /* 54 */ { kind: 'assign', file, line: 220, column: 5, text: 'carried := carried - view', field: 'carried' },
+  /* 55 */ { kind: 'when', file, line: 224, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
+  /* 56 */ { kind: 'if', file, line: 225, column: 8, text: 'peer in unready' },
+  /* 57 */ { kind: 'assign', file, line: 226, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
+  /* 58 */ { kind: 'assign', file, line: 230, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
+  /* 59 */ { kind: 'while', file, line: 232, column: 11, text: 'due(view) != {}' },
+  /* 60 */ { kind: 'assign', file, line: 235, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 61 */ { kind: 'when', file, line: 237, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 62 */ { kind: 'if', file, line: 238, column: 8, text: 'overhears and torn subset view - { peer }' },
+  /* 63 */ { kind: 'assign', file, line: 242, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 64 */ { kind: 'assign', file, line: 243, column: 7, text: 'overhears := false', field: 'overhears' },
+  /* 65 */ { kind: 'if', file, line: 244, column: 15, text: 'peer in torn and not overhears' },
+  /* 66 */ { kind: 'if', file, line: 246, column: 10, text: 'straddled' },
+  /* 67 */ { kind: 'assign', file, line: 247, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 68 */ { kind: 'assign', file, line: 248, column: 7, text: 'straddled := false', field: 'straddled' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -911,22 +950,22 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
 
 /**
  * Forms rings, orders their messages, and holds the power switches of all machines.
- * (spec/cluster/models/abstract-ring.mu:64)
+ * (spec/cluster/models/abstract-ring.mu:66)
  */
 export const Room: Machine<RoomConfig, RoomState, {
   hears: Gone | Part | Tear | Straddle | Overhear | LoseToken | BootAlone | BootTogether | Mend | KillAll | Unplug,
-  emits: PoweredOff | ContactLost | PoweredOn,
-  messages: Here | Switch | Ready | Carry | KillDaemon | Switched | Formed | Welcome | Synced | Ordered,
+  emits: PoweredOff | ContactLost | PoweredOn | LoseToken,
+  messages: Here | Renew | Switch | Ready | Carry | KillDaemon | Switched | Formed | Welcome | Synced | Ordered,
 }> = {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/abstract-ring',
-  hash: '244ccec98efb4b17933d0aa0cc781f6506fc251ab36650b73b32f14f1fb26f12',
+  hash: '5894b9125fc6e41a82d7f5376870fb5dd8e38df7cc10e361210e25d7aa506291',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
   timers: [],
-  receives: [HereShape, SwitchShape, ReadyShape, CarryShape],
+  receives: [HereShape, RenewShape, SwitchShape, ReadyShape, CarryShape],
   hears: [
     GoneShape,
     PartShape,
@@ -941,7 +980,7 @@ export const Room: Machine<RoomConfig, RoomState, {
     UnplugShape,
   ],
   sends: [KillDaemonShape, SwitchedShape, FormedShape, WelcomeShape, SyncedShape, OrderedShape],
-  emits: [PoweredOffShape, ContactLostShape, PoweredOnShape],
+  emits: [PoweredOffShape, ContactLostShape, PoweredOnShape, LoseTokenShape],
   sites: sitesOfRoom,
   rules: rulesOfRoom,
   configure: (self, given) => configure(settingsOfRoom, self, given),
@@ -955,6 +994,10 @@ export interface RoomPortConfig {
   readonly quorum: number
   /** The number of members that must have been in one ring before there is quorum, as with `wait_for_all`. */
   readonly all: number
+  /** A ring with this node has quorum whatever its size. */
+  readonly tieBreaker: NodeId | null
+  /** Otherwise the daemon waits for `JoinRing`. */
+  readonly joinsAtStart: boolean
   /** The fence device reports its success after a delay. */
   readonly slow: boolean
   /** The fence device acts after a delay. */
@@ -1007,6 +1050,8 @@ function copyOfRoomPort(state: RoomPortState): Open<RoomPortState> {
 function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
   return match<string, Reaction<RoomPortWork>>(name)
     .with('start', () => x => onStart(x))
+    .with('JoinRing', () => x => onJoinRing(x))
+    .with('RenewRing', () => x => onRenewRing(x))
     .with('Welcome', () => (x, { body }) => onWelcome(x, body as Welcome))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
     .with('Ordered', () => (x, { body }) => onOrdered(x, body as Ordered))
@@ -1023,30 +1068,44 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:278 */
+/** spec/cluster/models/abstract-ring.mu:289 */
 function onStart(x: RoomPortWork): void {
+  const { config } = x
+  if (x.asked(1, config.joinsAtStart)) {
+    x.send(Here$({ kind: 'Here' }), config.room)
+  }
+}
+
+/** spec/cluster/models/abstract-ring.mu:292 */
+function onJoinRing(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:279 */
+/** spec/cluster/models/abstract-ring.mu:293 */
+function onRenewRing(x: RoomPortWork): void {
+  const { config } = x
+  x.send(Renew$({ kind: 'Renew' }), config.room)
+}
+
+/** spec/cluster/models/abstract-ring.mu:294 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
-  state.welcomed = x.wrote(1, true)
+  state.welcomed = x.wrote(2, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:283 */
+/** spec/cluster/models/abstract-ring.mu:298 */
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:284 */
+/** spec/cluster/models/abstract-ring.mu:299 */
 function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   const { self, state } = x
-  if (!x.asked(2, state.welcomed)) return x.refuse(2) // the input is for an earlier incarnation
-  if (x.asked(3, transitional)) {
+  if (!x.asked(3, state.welcomed)) return x.refuse(3) // the input is for an earlier incarnation
+  if (x.asked(4, transitional)) {
     x.emit(Transitional$({ kind: 'Transitional', ring: state.current, members: setOf<NodeId>([self]) }))
   }
   for (const said of words.items) {
@@ -1054,52 +1113,52 @@ function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:289 */
+/** spec/cluster/models/abstract-ring.mu:304 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, self, state } = x
-  if (!x.asked(4, state.welcomed)) return x.refuse(4) // the input is for an earlier incarnation
+  if (!x.asked(5, state.welcomed)) return x.refuse(5) // the input is for an earlier incarnation
   x.emit(Transitional$({ kind: 'Transitional', ring: state.current, members: setOf<NodeId>([self]) }))
-  state.current = x.wrote(5, ring)
+  state.current = x.wrote(6, ring)
   x.emit(Regular$({ kind: 'Regular', ring, members }))
   x.send(Ready$({ kind: 'Ready', ring }), config.room)
-  if (x.asked(6, ring.seq === 1)) {
+  if (x.asked(7, ring.seq === 1)) {
     x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: config.quorum > 1 }))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:297 */
+/** spec/cluster/models/abstract-ring.mu:312 */
 function onSynced(x: RoomPortWork, { members }: Synced): void {
   const { config, state } = x
-  if (!x.asked(7, state.welcomed)) return x.refuse(7) // the input is for an earlier incarnation
+  if (!x.asked(8, state.welcomed)) return x.refuse(8) // the input is for an earlier incarnation
   const votes = size(members)
-  state.complete = x.wrote(8, state.complete || votes >= config.all)
+  state.complete = x.wrote(9, state.complete || votes >= config.all)
   x.emit(QuorumChanged$({
     kind: 'QuorumChanged',
-    quorate: state.complete && votes >= config.quorum,
+    quorate: state.complete && (votes >= config.quorum || members.items.some(n => n === config.tieBreaker)),
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '306:17') - 1, '306:17'),
+    expected: int(int(2 * config.quorum, '321:17') - 1, '321:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:311 */
+/** spec/cluster/models/abstract-ring.mu:326 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:312 */
+/** spec/cluster/models/abstract-ring.mu:327 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
-  if (x.asked(9, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
-    if (x.asked(10, config.lagging)) {
+  if (x.asked(10, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
+    if (x.asked(11, config.lagging)) {
       x.arm(switches(node), 1000)
     } else {
       x.send(Switch$({ kind: 'Switch', node }), config.room)
     }
-  } else if (x.asked(11, device === 'switch' && action === 'on' && config.unfences)) {
+  } else if (x.asked(12, device === 'switch' && action === 'on' && config.unfences)) {
     x.arm(tells(node), 1000)
   } else {
     x.emit(Shot$({
@@ -1112,48 +1171,48 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:325 */
+/** spec/cluster/models/abstract-ring.mu:340 */
 function onSwitches(x: RoomPortWork, { node }: Switches): void {
   const { config } = x
   x.send(Switch$({ kind: 'Switch', node }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:326 */
+/** spec/cluster/models/abstract-ring.mu:341 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
-  if (!x.asked(12, state.welcomed)) return x.refuse(12) // the input is for an earlier incarnation
-  if (x.asked(13, config.slow)) {
+  if (!x.asked(13, state.welcomed)) return x.refuse(13) // the input is for an earlier incarnation
+  if (x.asked(14, config.slow)) {
     x.arm(tells(node), 1000)
   } else {
     x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:334 */
+/** spec/cluster/models/abstract-ring.mu:349 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:336 */
+/** spec/cluster/models/abstract-ring.mu:351 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:337 */
+/** spec/cluster/models/abstract-ring.mu:352 */
 function onKill(x: RoomPortWork): void {
   const { self, state } = x
-  if (x.asked(14, state.welcomed)) {
+  if (x.asked(15, state.welcomed)) {
     x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([self]) }))
   }
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:341 */
+/** spec/cluster/models/abstract-ring.mu:356 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:342 */
+/** spec/cluster/models/abstract-ring.mu:357 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
@@ -1165,6 +1224,8 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
     { name: 'room', shape: { kind: 'node' }, optional: false },
     { name: 'quorum', shape: { kind: 'int' }, optional: false },
     { name: 'all', shape: { kind: 'int' }, optional: true },
+    { name: 'tieBreaker', shape: { kind: 'option', of: { kind: 'node' } }, optional: true },
+    { name: 'joinsAtStart', shape: { kind: 'bool' }, optional: true },
     { name: 'slow', shape: { kind: 'bool' }, optional: true },
     { name: 'lagging', shape: { kind: 'bool' }, optional: true },
     { name: 'unwired', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
@@ -1173,6 +1234,8 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
   ],
   defaults: {
     all: () => 0,
+    tieBreaker: () => null,
+    joinsAtStart: () => true,
     slow: () => false,
     lagging: () => false,
     unwired: () => emptySet<NodeId>(),
@@ -1183,21 +1246,22 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 343, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 1 */ { kind: 'assign', file, line: 280, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 2 */ { kind: 'when', file, line: 285, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 3 */ { kind: 'if', file, line: 286, column: 8, text: 'transitional' },
-  /* 4 */ { kind: 'when', file, line: 290, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 5 */ { kind: 'assign', file, line: 292, column: 5, text: 'current := ring', field: 'current' },
-  /* 6 */ { kind: 'if', file, line: 295, column: 8, text: 'ring.seq == 1' },
-  /* 7 */ { kind: 'when', file, line: 298, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 8 */ { kind: 'assign', file, line: 300, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 9 */ { kind: 'if', file, line: 313, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 10 */ { kind: 'if', file, line: 314, column: 10, text: 'config.lagging' },
-  /* 11 */ { kind: 'if', file, line: 315, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
-  /* 12 */ { kind: 'when', file, line: 327, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 13 */ { kind: 'if', file, line: 328, column: 8, text: 'config.slow' },
-  /* 14 */ { kind: 'if', file, line: 338, column: 8, text: 'welcomed' },
+  /* 0 */ { kind: 'when', file, line: 358, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 1 */ { kind: 'if', file, line: 290, column: 8, text: 'config.joinsAtStart' },
+  /* 2 */ { kind: 'assign', file, line: 295, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 3 */ { kind: 'when', file, line: 300, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 4 */ { kind: 'if', file, line: 301, column: 8, text: 'transitional' },
+  /* 5 */ { kind: 'when', file, line: 305, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 6 */ { kind: 'assign', file, line: 307, column: 5, text: 'current := ring', field: 'current' },
+  /* 7 */ { kind: 'if', file, line: 310, column: 8, text: 'ring.seq == 1' },
+  /* 8 */ { kind: 'when', file, line: 313, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 9 */ { kind: 'assign', file, line: 315, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 10 */ { kind: 'if', file, line: 328, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 11 */ { kind: 'if', file, line: 329, column: 10, text: 'config.lagging' },
+  /* 12 */ { kind: 'if', file, line: 330, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
+  /* 13 */ { kind: 'when', file, line: 342, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 14 */ { kind: 'if', file, line: 343, column: 8, text: 'config.slow' },
+  /* 15 */ { kind: 'if', file, line: 353, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1211,9 +1275,9 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:254) */
+/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:261) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
-  hears: Announce | Survey | Shoot | Kill | Released,
+  hears: JoinRing | RenewRing | Announce | Survey | Shoot | Kill | Released,
   emits: Dark
     | Booted
     | Transitional
@@ -1225,12 +1289,12 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     | Surveyed
     | Shot
     | ContactLost,
-  messages: Welcome | Ordered | Formed | Synced | Switched | KillDaemon | Here | Carry | Ready | Switch,
+  messages: Welcome | Ordered | Formed | Synced | Switched | KillDaemon | Here | Renew | Carry | Ready | Switch,
 }> = {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/abstract-ring',
-  hash: '1e514996e1f742142c46739bbd4df6db4d83796a16ad541a678a467adff4d829',
+  hash: '588f629c5610e505855f42e7a04194cb1188c77c880c70e68ffcb8c78f61e575',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,
@@ -1239,8 +1303,8 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
     { kind: 'record', name: 'tells', tag: true, fields: [{ name: 'node', shape: { kind: 'node' } }] },
   ],
   receives: [WelcomeShape, OrderedShape, FormedShape, SyncedShape, SwitchedShape, KillDaemonShape],
-  hears: [AnnounceShape, SurveyShape, ShootShape, KillShape, ReleasedShape],
-  sends: [HereShape, CarryShape, ReadyShape, SwitchShape],
+  hears: [JoinRingShape, RenewRingShape, AnnounceShape, SurveyShape, ShootShape, KillShape, ReleasedShape],
+  sends: [HereShape, RenewShape, CarryShape, ReadyShape, SwitchShape],
   emits: [
     DarkShape,
     BootedShape,

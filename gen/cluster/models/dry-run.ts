@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, emptyMap, emptySet, indices, pairs, size, union } from '../../../src/core/ops.ts'
+import { alter, emptySet, indices, pairs, size, union } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
@@ -30,22 +30,22 @@ import {
 } from '../../cluster/messages.ts'
 import { type Command, CommandShape, type Wish, WishShape } from '../../cluster/models/world.ts'
 import { type Own, awaitsComparison, withOutdatedParameters } from '../../cluster/outcomes.ts'
-import type { Step } from '../../cluster/steps.ts'
 import type { History, Outcome } from '../../policy/cib.ts'
 import type { Synapse } from '../../policy/scheduler.ts'
+import { predictTransition } from '../../survival/dry-run.ts'
 import { asRecorded, cleanUpResources } from '../../survival/faults.ts'
 import type { Device, Fencer } from '../../survival/fencer.ts'
-import { executePlan, historyAt, maxTransitions, planOf, storeHistory } from '../../survival/reaction.ts'
+import { historyAt, maxTransitions, storeHistory } from '../../survival/reaction.ts'
 import { type Situation, withNodeFlag } from '../../survival/situation.ts'
 
 /**
- * An operator who makes a dry run before each command. The prediction uses the same functions as `--dry-run` (`survival/reaction`).
+ * An operator who makes a dry run before each command. The prediction uses the same functions as `--dry-run` (`survival/dry-run`).
  */
 
 const file = 'spec/cluster/models/dry-run.mu'
 const { itemAt, replaceAt, round, valueAt } = partialOps(file)
 
-/** Makes a dry run of a request, and then the request itself. (spec/cluster/models/dry-run.mu:13) */
+/** Makes a dry run of a request, and then the request itself. (spec/cluster/models/dry-run.mu:14) */
 export type Preview = Rec & { readonly kind: 'Preview'; readonly wish: Wish }
 
 export const PreviewShape: RecordShape = {
@@ -61,7 +61,7 @@ const Clock$ = maker<Clock>('kind', 'now')
 const Predicted$ = maker<Predicted>('kind', 'actions')
 const Command$ = maker<Command>('kind', 'wish')
 
-/** The history after a change of parameters that the agent cannot reload. (spec/cluster/models/dry-run.mu:16) */
+/** The history after a change of parameters that the agent cannot reload. (spec/cluster/models/dry-run.mu:17) */
 export function needingRestart(own: Own): Own {
   const changed = withOutdatedParameters(own, setOf<string>(['web']))
   return alter(changed, {
@@ -80,7 +80,7 @@ export function needingRestart(own: Own): Own {
 
 /**
  * The state in which a request on the first node leaves the cluster, before the cluster reacts.
- * (spec/cluster/models/dry-run.mu:30)
+ * (spec/cluster/models/dry-run.mu:31)
  */
 export function afterRequest(state2: Situation, wish: Wish): Situation {
   let state3: Situation = state2
@@ -92,8 +92,8 @@ export function afterRequest(state2: Situation, wish: Wish): Situation {
         nodes: replaceAt(
           state3.cib.nodes,
           0,
-          withNodeFlag(itemAt(state3.cib.nodes, 0, '33:51'), 'standby', true),
-          '33:16',
+          withNodeFlag(itemAt(state3.cib.nodes, 0, '34:51'), 'standby', true),
+          '34:16',
         ),
       }),
     })
@@ -105,21 +105,22 @@ export function afterRequest(state2: Situation, wish: Wish): Situation {
   return state3
 }
 
-/** spec/cluster/models/dry-run.mu:40 */
+/** spec/cluster/models/dry-run.mu:41 */
 export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let state2: Situation = afterRequest(asRecorded(cluster.cib), wish)
   let actions: SortedSet<RoleChange> = emptySet<RoleChange>()
+  let continues: boolean = true as boolean
   const limit = maxTransitions(cluster.cib)
-  for (let turn = 0; size(planOf(state2.cib).steps) !== 0; turn++) {
-    round(turn, limit, '44:3')
-    const result = executePlan(
+  for (let turn = 0; continues; turn++) {
+    round(turn, limit, '46:3')
+    const next = predictTransition(
       state2,
-      planOf(state2.cib),
       Fencer$({ levels: List.of<List<List<Device>>>(), watchdog: false, priorities: false }),
     )
-    state2 = result.at
-    for (const command of result.done.items) {
+    continues = next.continues
+    state2 = next.result.at
+    for (const command of next.result.done.items) {
       matched: {
         if (command.kind === 'Runs') {
           const { host: h2, job } = command
@@ -127,7 +128,7 @@ export function predict(cluster: Cluster, wish: Wish): SortedSet<RoleChange> {
             actions = union(
               actions,
               setOf<RoleChange>(
-                [RoleChange$({ node: valueAt(nodes, h2, '49:49'), resource: job.name, task: job.task })],
+                [RoleChange$({ node: valueAt(nodes, h2, '52:49'), resource: job.name, task: job.task })],
               ),
             )
             break matched
@@ -182,7 +183,7 @@ function react(name: string): Reaction<ForecasterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/dry-run.mu:62 */
+/** spec/cluster/models/dry-run.mu:65 */
 function onPreview(x: ForecasterWork, { wish }: Preview): void {
   const { state } = x
   if (!x.asked(0, state.previewed === null && !state.unanswered)) return x.refuse(0) // one command at a time
@@ -190,7 +191,7 @@ function onPreview(x: ForecasterWork, { wish }: Preview): void {
   x.emit(Clock$({ kind: 'Clock', now: 0 }))
 }
 
-/** spec/cluster/models/dry-run.mu:67 */
+/** spec/cluster/models/dry-run.mu:70 */
 function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   const { state } = x
   if (!x.asked(2, state.previewed !== null)) return x.refuse(2) // no dry run waits for an idle cluster
@@ -204,7 +205,7 @@ function onPlanned(x: ForecasterWork, { transition, cluster }: Planned): void {
   } else {}
 }
 
-/** spec/cluster/models/dry-run.mu:74 */
+/** spec/cluster/models/dry-run.mu:77 */
 function onAnswer(x: ForecasterWork): void {
   const { state } = x
   state.unanswered = x.wrote(6, false)
@@ -217,13 +218,13 @@ const settings: Settings<ForecasterConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 63, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
-  /* 1 */ { kind: 'assign', file, line: 64, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
-  /* 2 */ { kind: 'when', file, line: 68, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 3 */ { kind: 'when', file, line: 68, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
-  /* 4 */ { kind: 'assign', file, line: 69, column: 5, text: 'previewed := None', field: 'previewed' },
-  /* 5 */ { kind: 'assign', file, line: 70, column: 5, text: 'unanswered := true', field: 'unanswered' },
-  /* 6 */ { kind: 'assign', file, line: 74, column: 24, text: 'unanswered := false', field: 'unanswered' },
+  /* 0 */ { kind: 'when', file, line: 66, column: 10, text: 'previewed == None and not unanswered', reason: 'one command at a time' },
+  /* 1 */ { kind: 'assign', file, line: 67, column: 5, text: 'previewed := Some(wish)', field: 'previewed' },
+  /* 2 */ { kind: 'when', file, line: 71, column: 10, text: 'previewed is Some(wish) and transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 3 */ { kind: 'when', file, line: 71, column: 38, text: 'transition.synapses == []', reason: 'no dry run waits for an idle cluster' },
+  /* 4 */ { kind: 'assign', file, line: 72, column: 5, text: 'previewed := None', field: 'previewed' },
+  /* 5 */ { kind: 'assign', file, line: 73, column: 5, text: 'unanswered := true', field: 'unanswered' },
+  /* 6 */ { kind: 'assign', file, line: 77, column: 24, text: 'unanswered := false', field: 'unanswered' },
 ]
 
 const rules: Rules<ForecasterConfig, ForecasterState> = {
@@ -238,7 +239,7 @@ const rules: Rules<ForecasterConfig, ForecasterState> = {
 
 /**
  * A clock tick at the recheck interval makes the controller compute a transition, which shows its CIB, and whether the cluster is idle.
- * (spec/cluster/models/dry-run.mu:57)
+ * (spec/cluster/models/dry-run.mu:60)
  */
 export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   hears: Preview | Planned | Answer,
@@ -248,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '6aa0e4c0ba3f3050974b6a905eaa5fe15640f26f488c2fe25d20d3603c8918d1',
+  hash: '2f891218ba917ec3409a73e0e2424c4fc68b903879e186be8e51f245fba7be87',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '0760a7f639f452dce407240d46b43d8c2f50e030981e3e437dfcdf45c4be2518',
+  hash: '6f1abd55eca6b0720bdbd72222357e754ef83339a2231de54df3b8ea510ba250',
   config: settings.fields,
   phases: [],
   state: rules.state,

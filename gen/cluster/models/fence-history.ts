@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'ab10dcf067b4b9593f7b6b5c9eb6005ece3478e40f54a1e506d99385e24d2ddc',
+  hash: '11ced2e3dfd484bc5d16f411b78dde87e3c2c8ecf4600b4d5dd9187611a47823',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'f32a9ae97d07f0a6d4f0fd42ca353644b5757b6e0c395d82161b006461cddc30',
+  hash: '2aea549635b705cf8e1335b614643449341888f5ecc465e1769cbb77fb46480c',
   config: settings.fields,
   phases: [],
   state: rules.state,

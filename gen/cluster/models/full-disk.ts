@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '7581794dc167867cb81bcf2537246ca0900cde9b214d36fe03b193a3337d1978',
+  hash: 'e830a774b072ec3cefe5f8d905fe959973c9e4c429537d260e2c561815cc97ff',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -114,7 +114,7 @@ const { int, itemAt, min, nested, replaceAt, valueAt } = partialOps(file)
  * What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and
  * the old one runs on. `Misnamed`: its file swaps its name with that of node 1. `Rekeyed`: it gets a new key. The other cases are its
  * state folder: that of a cluster with another key, that of one with the very same files, or a damaged one.
- * (spec/cluster/models/life-cycle.mu:29)
+ * (spec/cluster/models/life-cycle.mu:30)
  */
 export type Overhaul =
   | 'Renamed'
@@ -125,34 +125,34 @@ export type Overhaul =
   | 'TwinFolder'
   | 'DamagedFolder'
 
-/** spec/cluster/models/life-cycle.mu:30 */
+/** spec/cluster/models/life-cycle.mu:31 */
 export type Prepare = Rec & { readonly kind: 'Prepare'; readonly overhaul: Overhaul }
 
 /**
  * An export whose nodes are right, have other ids, include a retired machine, or lack a member. The last sets `maintenance-mode`.
- * (spec/cluster/models/life-cycle.mu:33)
+ * (spec/cluster/models/life-cycle.mu:34)
  */
 export type Export = 'Current' | 'OtherIds' | 'OldName' | 'Fewer' | 'InMaintenance'
 
-/** spec/cluster/models/life-cycle.mu:34 */
+/** spec/cluster/models/life-cycle.mu:35 */
 export type LoadExport = Rec & { readonly kind: 'LoadExport'; readonly export: Export }
 
-/** A reload of a newer file, which gives id 3 to `z` or lacks it. (spec/cluster/models/life-cycle.mu:36) */
+/** A reload of a newer file, which gives id 3 to `z` or lacks it. (spec/cluster/models/life-cycle.mu:37) */
 export type ReloadFile = Rec & { readonly kind: 'ReloadFile'; readonly reuses: boolean }
 
-/** spec/cluster/models/life-cycle.mu:37 */
+/** spec/cluster/models/life-cycle.mu:38 */
 export type StopNode = Rec & { readonly kind: 'StopNode' }
 
 /**
  * The ground truth: a machine has booted as the emitting node, has started or stopped the resource, or was switched off as `node`.
- * (spec/cluster/models/life-cycle.mu:40)
+ * (spec/cluster/models/life-cycle.mu:41)
  */
 export type MachineBooted = Rec & { readonly kind: 'MachineBooted'; readonly name: string; readonly formerly: string }
 
-/** spec/cluster/models/life-cycle.mu:41 */
+/** spec/cluster/models/life-cycle.mu:42 */
 export type MachineRuns = Rec & { readonly kind: 'MachineRuns'; readonly name: string; readonly active: boolean }
 
-/** spec/cluster/models/life-cycle.mu:42 */
+/** spec/cluster/models/life-cycle.mu:43 */
 export type MachineFenced = Rec & { readonly kind: 'MachineFenced'; readonly name: string; readonly node: NodeId }
 
 export const OverhaulShape: EnumShape = {
@@ -271,30 +271,30 @@ export const shopHome: Home = Home$({ name: 'shop', keys: setOf<string>(['key'])
 
 export const dynamicList: Listing = Listing$({ dynamic: true, version: 0, ids: setOf<NodeId>([1, 2, 3]) })
 
-/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. (spec/cluster/models/life-cycle.mu:49) */
+/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. (spec/cluster/models/life-cycle.mu:50) */
 export function cibWith(source: string, names: List<string>, hosts: SortedMap<NodeId, number>): Cluster {
   let cib: Cib = trial(names, true, List.of<number>())
   for (const h of indices(names).items) {
-    if (!among<string>(itemAt(names, h, '52:8'), 'a', 'b')) {
+    if (!among<string>(itemAt(names, h, '53:8'), 'a', 'b')) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          alter(itemAt(cib.nodes, h, '53:7'), {
+          alter(itemAt(cib.nodes, h, '54:7'), {
             permanent: replaceAt(
-              itemAt(cib.nodes, h, '53:7').permanent,
+              itemAt(cib.nodes, h, '54:7').permanent,
               0,
-              alter(itemAt(itemAt(cib.nodes, h, '53:7').permanent, 0, '53:7'), {
+              alter(itemAt(itemAt(cib.nodes, h, '54:7').permanent, 0, '54:7'), {
                 values: put(
-                  itemAt(itemAt(cib.nodes, h, '53:7').permanent, 0, '53:7').values,
+                  itemAt(itemAt(cib.nodes, h, '54:7').permanent, 0, '54:7').values,
                   'liked',
                   alter(value('', null, null), { score: 9 }),
                 ),
               }),
-              '53:7',
+              '54:7',
             ),
           }),
-          '53:7',
+          '54:7',
         ),
       })
     }
@@ -318,7 +318,7 @@ export function cibWith(source: string, names: List<string>, hosts: SortedMap<No
   return Cluster$({ source, cib, hosts })
 }
 
-/** The exports as release 0.4.2 compiled and stored them. (spec/cluster/models/life-cycle.mu:73) */
+/** The exports as release 0.4.2 compiled and stored them. (spec/cluster/models/life-cycle.mu:74) */
 export function exported(export2: Export): Cluster {
   return nested(
     () => {
@@ -340,11 +340,11 @@ export function exported(export2: Export): Cluster {
       if (export2 === 'InMaintenance') return withOption(exported('Current'), 'maintenance-mode', true)
       return cibWith('shop', List.of<string>('a', 'b'), mapOf<NodeId, number>([[1, 0], [2, 1]]))
     },
-    '73:1',
+    '74:1',
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:81 */
+/** spec/cluster/models/life-cycle.mu:82 */
 export function storedAs(cluster: Cluster, seq: number): Stored {
   const lineage = List.of<Revision>(Revision$({ ring: Ring$({ rep: 1, seq }), epoch: 1 }))
   return Stored$({
@@ -360,7 +360,7 @@ export function storedAs(cluster: Cluster, seq: number): Stored {
   })
 }
 
-/** spec/cluster/models/life-cycle.mu:261 */
+/** spec/cluster/models/life-cycle.mu:262 */
 export function firstCib(): Cluster {
   return alter(exported('Current'), { source: 'first' })
 }
@@ -398,7 +398,7 @@ const fences: Named = fences$({ kind: 'fences' })
 /** The state before `start`. */
 function freshOfInstallation({ config, self }: InstallationGiven): InstallationState {
   return {
-    name: valueAt(machines, self, '105:18'),
+    name: valueAt(machines, self, '106:18'),
     listed: machines,
     version: 0,
     key: 'key',
@@ -456,13 +456,13 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:123 */
+/** spec/cluster/models/life-cycle.mu:124 */
 function onPrepare(x: InstallationWork, { overhaul }: Prepare): void {
   const { state } = x
   state.planned = x.wrote(16, overhaul)
 }
 
-/** spec/cluster/models/life-cycle.mu:124 */
+/** spec/cluster/models/life-cycle.mu:125 */
 function onStart(x: InstallationWork): void {
   const { state } = x
   const formerly: string = state.planned === 'Replaced' ? 'z' : state.name
@@ -479,36 +479,36 @@ function onStart(x: InstallationWork): void {
   } else {}
 }
 
-/** spec/cluster/models/life-cycle.mu:151 */
+/** spec/cluster/models/life-cycle.mu:152 */
 function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
   const { state } = x
   state.disk = x.wrote(18, stored)
 }
 
-/** spec/cluster/models/life-cycle.mu:152 */
+/** spec/cluster/models/life-cycle.mu:153 */
 function onSaveHome(x: InstallationWork, { home }: SaveHome): void {
   const { state } = x
   state.diskHome = x.wrote(19, home)
 }
 
-/** spec/cluster/models/life-cycle.mu:153 */
+/** spec/cluster/models/life-cycle.mu:154 */
 function onFirstCib(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:154 */
+/** spec/cluster/models/life-cycle.mu:155 */
 function onSynchronized(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:169 */
+/** spec/cluster/models/life-cycle.mu:170 */
 function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   const { config, state } = x
   state.listed = x.wrote(
     20,
     reuses ? merge(state.listed, mapOf<NodeId, string>([[3, 'z']])) : dropKeys(state.listed, setOf<NodeId>([3])),
   )
-  state.version = x.wrote(21, int(state.version + 1, '171:16'))
+  state.version = x.wrote(21, int(state.version + 1, '172:16'))
   x.emit(Relisted$({
     kind: 'Relisted',
     listing: Listing$({ dynamic: config.dynamic, version: state.version, ids: keysOf(state.listed) }),
@@ -517,12 +517,12 @@ function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:175 */
+/** spec/cluster/models/life-cycle.mu:176 */
 function onStopNode(x: InstallationWork): void {
   x.emit(Ask$({ kind: 'Ask', id: 2, order: Retire$({ kind: 'Retire' }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:176 */
+/** spec/cluster/models/life-cycle.mu:177 */
 function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): void {
   x.emit(SupplyCib$({ kind: 'SupplyCib', cluster: exported(export2) }))
   x.emit(Ask$({
@@ -532,7 +532,7 @@ function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): voi
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:181 */
+/** spec/cluster/models/life-cycle.mu:182 */
 function onView(x: InstallationWork, { members }: View): void {
   const { state } = x
   state.view = x.wrote(22, members)
@@ -542,12 +542,12 @@ function onView(x: InstallationWork, { members }: View): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:188 */
+/** spec/cluster/models/life-cycle.mu:189 */
 function onAnnounce(x: InstallationWork, { word: msg }: Announce): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: msg }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:189 */
+/** spec/cluster/models/life-cycle.mu:190 */
 function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -555,10 +555,10 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(25, Math.max(state.highest, int(seq + 1, '193:33')))
+    state.highest = x.wrote(25, Math.max(state.highest, int(seq + 1, '194:33')))
     state.silent = x.wrote(26, without(state.silent, setOf<NodeId>([from2])))
     if (!x.asked(27, size(state.silent) === 0)) return x.refuse(27) // some members have not proposed a number yet
-    const ring = Ring$({ rep: min(state.view, '196:30'), seq: state.highest })
+    const ring = Ring$({ rep: min(state.view, '197:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -572,7 +572,7 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:203 */
+/** spec/cluster/models/life-cycle.mu:204 */
 function onRun(x: InstallationWork, { job }: Run): void {
   const { state } = x
   if (x.asked(28, job.task !== 'monitor')) {
@@ -586,14 +586,14 @@ function onRun(x: InstallationWork, { job }: Run): void {
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:210 */
+/** spec/cluster/models/life-cycle.mu:211 */
 function onFencingWanted(x: InstallationWork, { node, request }: FencingWanted): void {
   const { state } = x
   state.targets = x.wrote(30, put(state.targets, node, request.name))
   x.arm(fences, 5000)
 }
 
-/** spec/cluster/models/life-cycle.mu:214 */
+/** spec/cluster/models/life-cycle.mu:215 */
 function onFences(x: InstallationWork): void {
   const { state } = x
   for (const [node, target] of pairs(state.targets)) {
@@ -603,7 +603,7 @@ function onFences(x: InstallationWork): void {
   state.targets = x.wrote(31, emptyMap<NodeId, string>())
 }
 
-/** spec/cluster/models/life-cycle.mu:132 */
+/** spec/cluster/models/life-cycle.mu:133 */
 function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   const { self, state } = x
   if (x.asked(0, among<Overhaul>(overhaul, 'Renamed', 'Replaced'))) {
@@ -618,7 +618,7 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
     state.key = x.wrote(7, 'new key')
   }
   if (x.asked(8, among<Overhaul>(overhaul, 'ForeignFolder', 'TwinFolder'))) {
-    state.highest = x.wrote(9, int(state.highest + 2, '141:18'))
+    state.highest = x.wrote(9, int(state.highest + 2, '142:18'))
     state.disk = x.wrote(10, storedAs(alter(exported('Current'), { source: 'staging' }), state.highest))
     state.diskHome = x.wrote(
       11,
@@ -632,7 +632,7 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:155 */
+/** spec/cluster/models/life-cycle.mu:156 */
 function describe(x: InstallationWork): void {
   const { config, state } = x
   const names = mapValues(
@@ -668,38 +668,38 @@ const settingsOfInstallation: Settings<InstallationConfig> = {
 }
 
 const sitesOfInstallation: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 133, column: 8, text: 'overhaul in { Renamed, Replaced }' },
-  /* 1 */ { kind: 'assign', file, line: 134, column: 7, text: 'name := "z"', field: 'name' },
-  /* 2 */ { kind: 'assign', file, line: 135, column: 7, text: 'listed[self] := name', field: 'listed' },
-  /* 3 */ { kind: 'assign', file, line: 136, column: 7, text: 'version := 1', field: 'version' },
-  /* 4 */ { kind: 'if', file, line: 138, column: 8, text: 'overhaul == Misnamed' },
-  /* 5 */ { kind: 'assign', file, line: 138, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
-  /* 6 */ { kind: 'if', file, line: 139, column: 8, text: 'overhaul == Rekeyed' },
-  /* 7 */ { kind: 'assign', file, line: 139, column: 30, text: 'key := "new key"', field: 'key' },
-  /* 8 */ { kind: 'if', file, line: 140, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
-  /* 9 */ { kind: 'assign', file, line: 141, column: 7, text: 'highest := highest + 2', field: 'highest' },
-  /* 10 */ { kind: 'assign', file, line: 142, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
-  /* 11 */ { kind: 'assign', file, line: 143, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
-  /* 12 */ { kind: 'if', file, line: 145, column: 8, text: 'overhaul in { Replaced, DamagedFolder }' },
-  /* 13 */ { kind: 'assign', file, line: 146, column: 7, text: 'disk := None', field: 'disk' },
-  /* 14 */ { kind: 'assign', file, line: 147, column: 7, text: 'diskHome := None', field: 'diskHome' },
-  /* 15 */ { kind: 'assign', file, line: 148, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
-  /* 16 */ { kind: 'assign', file, line: 123, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
-  /* 17 */ { kind: 'assign', file, line: 127, column: 5, text: 'planned := None', field: 'planned' },
-  /* 18 */ { kind: 'assign', file, line: 151, column: 24, text: 'disk := Some(stored)', field: 'disk' },
-  /* 19 */ { kind: 'assign', file, line: 152, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
-  /* 20 */ { kind: 'assign', file, line: 170, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
-  /* 21 */ { kind: 'assign', file, line: 171, column: 5, text: 'version := version + 1', field: 'version' },
-  /* 22 */ { kind: 'assign', file, line: 182, column: 5, text: 'view := members', field: 'view' },
-  /* 23 */ { kind: 'assign', file, line: 183, column: 5, text: 'silent := members', field: 'silent' },
-  /* 24 */ { kind: 'assign', file, line: 184, column: 5, text: 'targets := {}', field: 'targets' },
-  /* 25 */ { kind: 'assign', file, line: 193, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 26 */ { kind: 'assign', file, line: 194, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 27 */ { kind: 'when', file, line: 195, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 28 */ { kind: 'if', file, line: 204, column: 8, text: 'job.task != "monitor"' },
-  /* 29 */ { kind: 'assign', file, line: 205, column: 7, text: 'active := job.task == "start"', field: 'active' },
-  /* 30 */ { kind: 'assign', file, line: 211, column: 5, text: 'targets[node] := request.name', field: 'targets' },
-  /* 31 */ { kind: 'assign', file, line: 219, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 0 */ { kind: 'if', file, line: 134, column: 8, text: 'overhaul in { Renamed, Replaced }' },
+  /* 1 */ { kind: 'assign', file, line: 135, column: 7, text: 'name := "z"', field: 'name' },
+  /* 2 */ { kind: 'assign', file, line: 136, column: 7, text: 'listed[self] := name', field: 'listed' },
+  /* 3 */ { kind: 'assign', file, line: 137, column: 7, text: 'version := 1', field: 'version' },
+  /* 4 */ { kind: 'if', file, line: 139, column: 8, text: 'overhaul == Misnamed' },
+  /* 5 */ { kind: 'assign', file, line: 139, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
+  /* 6 */ { kind: 'if', file, line: 140, column: 8, text: 'overhaul == Rekeyed' },
+  /* 7 */ { kind: 'assign', file, line: 140, column: 30, text: 'key := "new key"', field: 'key' },
+  /* 8 */ { kind: 'if', file, line: 141, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
+  /* 9 */ { kind: 'assign', file, line: 142, column: 7, text: 'highest := highest + 2', field: 'highest' },
+  /* 10 */ { kind: 'assign', file, line: 143, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
+  /* 11 */ { kind: 'assign', file, line: 144, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
+  /* 12 */ { kind: 'if', file, line: 146, column: 8, text: 'overhaul in { Replaced, DamagedFolder }' },
+  /* 13 */ { kind: 'assign', file, line: 147, column: 7, text: 'disk := None', field: 'disk' },
+  /* 14 */ { kind: 'assign', file, line: 148, column: 7, text: 'diskHome := None', field: 'diskHome' },
+  /* 15 */ { kind: 'assign', file, line: 149, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
+  /* 16 */ { kind: 'assign', file, line: 124, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
+  /* 17 */ { kind: 'assign', file, line: 128, column: 5, text: 'planned := None', field: 'planned' },
+  /* 18 */ { kind: 'assign', file, line: 152, column: 24, text: 'disk := Some(stored)', field: 'disk' },
+  /* 19 */ { kind: 'assign', file, line: 153, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
+  /* 20 */ { kind: 'assign', file, line: 171, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
+  /* 21 */ { kind: 'assign', file, line: 172, column: 5, text: 'version := version + 1', field: 'version' },
+  /* 22 */ { kind: 'assign', file, line: 183, column: 5, text: 'view := members', field: 'view' },
+  /* 23 */ { kind: 'assign', file, line: 184, column: 5, text: 'silent := members', field: 'silent' },
+  /* 24 */ { kind: 'assign', file, line: 185, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 25 */ { kind: 'assign', file, line: 194, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 26 */ { kind: 'assign', file, line: 195, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 27 */ { kind: 'when', file, line: 196, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
+  /* 28 */ { kind: 'if', file, line: 205, column: 8, text: 'job.task != "monitor"' },
+  /* 29 */ { kind: 'assign', file, line: 206, column: 7, text: 'active := job.task == "start"', field: 'active' },
+  /* 30 */ { kind: 'assign', file, line: 212, column: 5, text: 'targets[node] := request.name', field: 'targets' },
+  /* 31 */ { kind: 'assign', file, line: 220, column: 5, text: 'targets := {}', field: 'targets' },
 ]
 
 const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
@@ -725,7 +725,7 @@ const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
 
 /**
  * A machine with its files, its state folder, its agent and its end of the ring. A crash leaves its resource running.
- * (spec/cluster/models/life-cycle.mu:97)
+ * (spec/cluster/models/life-cycle.mu:98)
  */
 export const Installation: Machine<InstallationConfig, InstallationState, {
   hears: Prepare
@@ -762,7 +762,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
   kind: 'machine',
   name: 'Installation',
   module: 'cluster/models/life-cycle',
-  hash: '1e2fb865bafb8bd9f38c69852787f25f94765291ac04d8b589f0be4d9e45a060',
+  hash: '7cbd70d98f5ee6b3ebbe7afbce28453c01e846ab4af4b89712eb7a9ebbcea395',
   config: settingsOfInstallation.fields,
   phases: [],
   state: rulesOfInstallation.state,
@@ -861,14 +861,14 @@ function reactOfMachines(name: string): Reaction<MachinesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:233 */
+/** spec/cluster/models/life-cycle.mu:234 */
 function onMachineBooted(x: MachinesWork, { name: name2, formerly }: MachineBooted, node: NodeId): void {
   const { state } = x
   state.booted = x.wrote(0, put(state.booted, node, name2))
   state.running = x.wrote(1, without(state.running, setOf<string>([formerly])))
 }
 
-/** spec/cluster/models/life-cycle.mu:237 */
+/** spec/cluster/models/life-cycle.mu:238 */
 function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, node: NodeId): void {
   const { state } = x
   state.running = x.wrote(
@@ -878,33 +878,33 @@ function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, no
   x.assert(3, 'once', size(state.running) <= 1)
 }
 
-/** spec/cluster/models/life-cycle.mu:241 */
+/** spec/cluster/models/life-cycle.mu:242 */
 function onMachineFenced(x: MachinesWork, { name: name2, node: target }: MachineFenced, node: NodeId): void {
   const { state } = x
   x.assert(
     4,
     'fencesThatMachine',
     has(state.serving, target)
-      ? name2 === valueAt(state.serving, target, '242:65')
-      : among<string>(name2, valueAt(machines, target, '242:96'), 'z'),
+      ? name2 === valueAt(state.serving, target, '243:65')
+      : among<string>(name2, valueAt(machines, target, '243:96'), 'z'),
   )
   state.running = x.wrote(5, without(state.running, setOf<string>([name2])))
 }
 
-/** spec/cluster/models/life-cycle.mu:245 */
+/** spec/cluster/models/life-cycle.mu:246 */
 function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, cluster.cib.quorate)) return x.refuse(6) // nothing starts without quorum
-  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '247:22')))
+  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '248:22')))
   x.assert(
     8,
     'oneNodeEach',
-    itemAt(cluster.cib.nodes, host, '248:25').name === valueAt(state.booted, node, '248:57') &&
+    itemAt(cluster.cib.nodes, host, '249:25').name === valueAt(state.booted, node, '249:57') &&
       size(cluster.cib.nodes) === size(cluster.hosts),
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:250 */
+/** spec/cluster/models/life-cycle.mu:251 */
 function onTurnedAway(x: MachinesWork, node: NodeId): void {
   const { state } = x
   state.turnedAway = x.wrote(9, true)
@@ -917,16 +917,16 @@ const settingsOfMachines: Settings<MachinesConfig> = {
 }
 
 const sitesOfMachines: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 234, column: 5, text: 'booted[node] := name', field: 'booted' },
-  /* 1 */ { kind: 'assign', file, line: 235, column: 5, text: 'running := running - { formerly }', field: 'running' },
-  /* 2 */ { kind: 'assign', file, line: 238, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
-  /* 3 */ { kind: 'assert', file, line: 239, column: 18, text: 'size(running) <= 1' },
-  /* 4 */ { kind: 'assert', file, line: 242, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
-  /* 5 */ { kind: 'assign', file, line: 243, column: 5, text: 'running := running - { name }', field: 'running' },
-  /* 6 */ { kind: 'when', file, line: 246, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 7 */ { kind: 'assign', file, line: 247, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
-  /* 8 */ { kind: 'assert', file, line: 248, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
-  /* 9 */ { kind: 'assign', file, line: 250, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
+  /* 0 */ { kind: 'assign', file, line: 235, column: 5, text: 'booted[node] := name', field: 'booted' },
+  /* 1 */ { kind: 'assign', file, line: 236, column: 5, text: 'running := running - { formerly }', field: 'running' },
+  /* 2 */ { kind: 'assign', file, line: 239, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
+  /* 3 */ { kind: 'assert', file, line: 240, column: 18, text: 'size(running) <= 1' },
+  /* 4 */ { kind: 'assert', file, line: 243, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
+  /* 5 */ { kind: 'assign', file, line: 244, column: 5, text: 'running := running - { name }', field: 'running' },
+  /* 6 */ { kind: 'when', file, line: 247, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 7 */ { kind: 'assign', file, line: 248, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
+  /* 8 */ { kind: 'assert', file, line: 249, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
+  /* 9 */ { kind: 'assign', file, line: 251, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
 ]
 
 const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
@@ -941,12 +941,12 @@ const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
   draft: (before, write) => produce<MachinesState, Open<MachinesState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:225 */
+/** spec/cluster/models/life-cycle.mu:226 */
 export const Machines: Machine<MachinesConfig, MachinesState> = {
   kind: 'monitor',
   name: 'Machines',
   module: 'cluster/models/life-cycle',
-  hash: 'dd835555f9cc329e2e371e5261bd85d54ec969b81f0d70341f1cbce21ac3fe55',
+  hash: '9f1330255accc76f4f5abc757314a6d4cb4853a84cf24dceba83325592133700',
   config: settingsOfMachines.fields,
   phases: [],
   state: rulesOfMachines.state,
@@ -995,7 +995,7 @@ function reactOfFolders(name: string): Reaction<FoldersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:254 */
+/** spec/cluster/models/life-cycle.mu:255 */
 function onPlannedOfFolders(x: FoldersWork, { cluster }: Planned, node: NodeId): void {
   if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
   x.assert(1, 'ownCibOnly', cluster.source !== 'staging')
@@ -1009,9 +1009,9 @@ const settingsOfFolders: Settings<FoldersConfig> = {
 }
 
 const sitesOfFolders: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 255, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 256, column: 24, text: 'cluster.source != "staging"' },
-  /* 2 */ { kind: 'assert', file, line: 257, column: 29, text: 'cluster.source != "first"' },
+  /* 0 */ { kind: 'when', file, line: 256, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 257, column: 24, text: 'cluster.source != "staging"' },
+  /* 2 */ { kind: 'assert', file, line: 258, column: 29, text: 'cluster.source != "first"' },
 ]
 
 const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
@@ -1021,12 +1021,12 @@ const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
   draft: (before, write) => produce<FoldersState, Open<FoldersState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:253 */
+/** spec/cluster/models/life-cycle.mu:254 */
 export const Folders: Machine<FoldersConfig, FoldersState> = {
   kind: 'monitor',
   name: 'Folders',
   module: 'cluster/models/life-cycle',
-  hash: 'f73c78f2168d27f8ef1512500d268ea970a53115b616768ec63cce3c7b6ca0e4',
+  hash: '0ce6be5d684ab24cb2c4cba928a145e194cde6fa86b8613daef748912965be1c',
   config: settingsOfFolders.fields,
   phases: [],
   state: rulesOfFolders.state,
@@ -1075,12 +1075,12 @@ function reactOfSupplied(name: string): Reaction<SuppliedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:386 */
+/** spec/cluster/models/life-cycle.mu:387 */
 function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId): void {
   x.assert(
     0,
     'keepsListed',
-    itemAt(stored.current.lineage, 0, '387:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
+    itemAt(stored.current.lineage, 0, '388:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
   )
 }
 
@@ -1091,7 +1091,7 @@ const settingsOfSupplied: Settings<SuppliedConfig> = {
 }
 
 const sitesOfSupplied: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 387, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
+  /* 0 */ { kind: 'assert', file, line: 388, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
 ]
 
 const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
@@ -1101,12 +1101,12 @@ const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
   draft: (before, write) => produce<SuppliedState, Open<SuppliedState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:385 */
+/** spec/cluster/models/life-cycle.mu:386 */
 export const Supplied: Machine<SuppliedConfig, SuppliedState> = {
   kind: 'monitor',
   name: 'Supplied',
   module: 'cluster/models/life-cycle',
-  hash: 'e655ddabec554ce68c9668256c6dd5b77ad4147c51564a397cc6067fd2ef6109',
+  hash: '113499b5049fe77e395fd654665c8556ebb1f3539ca8369ea26e3c7e3e8a73f7',
   config: settingsOfSupplied.fields,
   phases: [],
   state: rulesOfSupplied.state,

@@ -117,13 +117,13 @@ export function migrating(given2: Cluster): Cluster {
 
 /**
  * The guest, and an address that is ordered after it. Both start on node 1.
- * (spec/cluster/models/migration.mu:234)
+ * (spec/cluster/models/migration.mu:235)
  */
 export function withDependent(count: number): Cluster {
   return migrating(preferring(withAddressAfter(sized(count), 'start'), 1, 'a'))
 }
 
-/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:275) */
+/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:276) */
 export function withNewAgent(given2: Cluster): Cluster {
   let cluster: Cluster = onStandby(given2)
   cluster = alter(cluster, {
@@ -131,15 +131,15 @@ export function withNewAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '277:3'), { type: 'Other' }),
-        '277:3',
+        alter(itemAt(cluster.cib.resources, 0, '278:3'), { type: 'Other' }),
+        '278:3',
       ),
     }),
   })
   return cluster
 }
 
-/** spec/cluster/models/migration.mu:280 */
+/** spec/cluster/models/migration.mu:281 */
 export function onStandby(given2: Cluster): Cluster {
   let cluster: Cluster = given2
   cluster = alter(cluster, {
@@ -147,13 +147,13 @@ export function onStandby(given2: Cluster): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '282:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '283:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['standby', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, 0, '282:91').permanent,
+            itemAt(given2.cib.nodes, 0, '283:91').permanent,
           ),
         }),
-        '282:3',
+        '283:3',
       ),
     }),
   })
@@ -162,11 +162,11 @@ export function onStandby(given2: Cluster): Cluster {
 
 /**
  * The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
- * scheduler reads first. (spec/cluster/models/migration.mu:299)
+ * scheduler reads first. (spec/cluster/models/migration.mu:300)
  */
 export function guestClone(count: number): Cluster {
   const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
-  const guest = itemAt(cib.resources, 0, '301:15')
+  const guest = itemAt(cib.resources, 0, '302:15')
   const meta = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1 })]]))
   const clone = alter(guest, {
     name: 'guests',
@@ -343,7 +343,7 @@ export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'cluster/models/migration',
-  hash: 'e221fe0ce667b9af9a889176ab8a1efcaff731f231905d03a3509e5f1e963c94',
+  hash: 'c34e087b4323ba40c456e118a6c6e504548aaac4a314f3a82e5f2ab91c2b48ec',
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
@@ -571,7 +571,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'cluster/models/migration',
-  hash: 'c52a690119bc72fb9b59f5e979714134d82206f0cb715b5bd6c6ffaaa229b801',
+  hash: '19ffa8260415be837567aefb9d67e199bfef6d2cde4243368c27456f6d985eef',
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,

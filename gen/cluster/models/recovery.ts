@@ -48,17 +48,17 @@ const { int, itemAt } = partialOps(file)
 
 /**
  * Environment inputs. `BaseDies`: `base` dies. `BaseBreaks`: its starts fail from now on. `Forgive`: an operator cleans it up.
- * `StepBack`: this node goes into standby. (spec/cluster/models/recovery.mu:17)
+ * `StepBack`: this node goes into standby. (spec/cluster/models/recovery.mu:18)
  */
 export type BaseDies = Rec & { readonly kind: 'BaseDies' }
 
-/** spec/cluster/models/recovery.mu:18 */
+/** spec/cluster/models/recovery.mu:19 */
 export type BaseBreaks = Rec & { readonly kind: 'BaseBreaks' }
 
-/** spec/cluster/models/recovery.mu:19 */
+/** spec/cluster/models/recovery.mu:20 */
 export type Forgive = Rec & { readonly kind: 'Forgive' }
 
-/** spec/cluster/models/recovery.mu:20 */
+/** spec/cluster/models/recovery.mu:21 */
 export type StepBack = Rec & { readonly kind: 'StepBack' }
 
 export const BaseDiesShape: RecordShape = { kind: 'record', name: 'BaseDies', tag: true, fields: [] }
@@ -81,10 +81,10 @@ const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
 export const threshold: number = 3
 
-/** spec/cluster/models/recovery.mu:109 */
+/** spec/cluster/models/recovery.mu:110 */
 export function grouped(): Cluster {
   const cib = trial(List.of<string>('a', 'b'), false, List.of<number>(1000))
-  const member = alter(itemAt(cib.resources, 0, '111:31'), { parent: 0 })
+  const member = alter(itemAt(cib.resources, 0, '112:31'), { parent: 0 })
   const tries = alter(value('3', null, null), { score: threshold, number: threshold })
   const resources = List.of<ResourceEntry>(
     alter(member, {
@@ -158,7 +158,7 @@ function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:40 */
+/** spec/cluster/models/recovery.mu:41 */
 function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   const { state } = x
   if (x.asked(0, job.task === 'start')) {
@@ -183,7 +183,7 @@ function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   }
 }
 
-/** spec/cluster/models/recovery.mu:55 */
+/** spec/cluster/models/recovery.mu:56 */
 function onWorks(x: GroupAgentsWork, { job }: Works): void {
   const { config, state } = x
   const fails = job.task === 'settle' || job.task === 'start' && job.name === 'base' && state.broken
@@ -201,21 +201,21 @@ function onWorks(x: GroupAgentsWork, { job }: Works): void {
   end(x, job, fails ? 1 : 0)
 }
 
-/** spec/cluster/models/recovery.mu:68 */
+/** spec/cluster/models/recovery.mu:69 */
 function onBaseDies(x: GroupAgentsWork): void {
   const { state } = x
   if (!x.asked(8, has(state.active, 'base'))) return x.refuse(8) // it does not run
   state.active = x.wrote(9, without(state.active, setOf<string>(['base'])))
-  state.deaths = x.wrote(10, int(state.deaths + 1, '71:15'))
+  state.deaths = x.wrote(10, int(state.deaths + 1, '72:15'))
 }
 
-/** spec/cluster/models/recovery.mu:73 */
+/** spec/cluster/models/recovery.mu:74 */
 function onBaseBreaks(x: GroupAgentsWork): void {
   const { state } = x
   state.broken = x.wrote(11, true)
 }
 
-/** spec/cluster/models/recovery.mu:74 */
+/** spec/cluster/models/recovery.mu:75 */
 function onForgive(x: GroupAgentsWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -234,13 +234,13 @@ function onForgive(x: GroupAgentsWork): void {
   }))
 }
 
-/** spec/cluster/models/recovery.mu:77 */
+/** spec/cluster/models/recovery.mu:78 */
 function onStepBack(x: GroupAgentsWork): void {
   const { self } = x
   x.emit(Ask$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
 }
 
-/** spec/cluster/models/recovery.mu:64 */
+/** spec/cluster/models/recovery.mu:65 */
 function end(x: GroupAgentsWork, job: Job, code: number): void {
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
@@ -256,18 +256,18 @@ const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
 }
 
 const sitesOfGroupAgents: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == "start"' },
-  /* 1 */ { kind: 'assign', file, line: 41, column: 30, text: 'expecting := expecting - { job.name }', field: 'expecting' },
-  /* 2 */ { kind: 'assign', file, line: 45, column: 9, text: 'told[job.name] := n', field: 'told' },
-  /* 3 */ { kind: 'assign', file, line: 46, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
-  /* 4 */ { kind: 'if', file, line: 49, column: 8, text: 'job.task == "monitor"' },
-  /* 5 */ { kind: 'if', file, line: 58, column: 8, text: 'not fails' },
-  /* 6 */ { kind: 'assign', file, line: 59, column: 7, text: 'active := if job.task == "start" then active + { job.name } else active - { job.name }', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 61, column: 8, text: 'job.task == "stop" and job.name in config.settling' },
-  /* 8 */ { kind: 'when', file, line: 69, column: 10, text: '"base" in active', reason: 'it does not run' },
-  /* 9 */ { kind: 'assign', file, line: 70, column: 5, text: 'active := active - { "base" }', field: 'active' },
-  /* 10 */ { kind: 'assign', file, line: 71, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
-  /* 11 */ { kind: 'assign', file, line: 73, column: 19, text: 'broken := true', field: 'broken' },
+  /* 0 */ { kind: 'if', file, line: 42, column: 8, text: 'job.task == "start"' },
+  /* 1 */ { kind: 'assign', file, line: 42, column: 30, text: 'expecting := expecting - { job.name }', field: 'expecting' },
+  /* 2 */ { kind: 'assign', file, line: 46, column: 9, text: 'told[job.name] := n', field: 'told' },
+  /* 3 */ { kind: 'assign', file, line: 47, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
+  /* 4 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == "monitor"' },
+  /* 5 */ { kind: 'if', file, line: 59, column: 8, text: 'not fails' },
+  /* 6 */ { kind: 'assign', file, line: 60, column: 7, text: 'active := if job.task == "start" then active + { job.name } else active - { job.name }', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 62, column: 8, text: 'job.task == "stop" and job.name in config.settling' },
+  /* 8 */ { kind: 'when', file, line: 70, column: 10, text: '"base" in active', reason: 'it does not run' },
+  /* 9 */ { kind: 'assign', file, line: 71, column: 5, text: 'active := active - { "base" }', field: 'active' },
+  /* 10 */ { kind: 'assign', file, line: 72, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
+  /* 11 */ { kind: 'assign', file, line: 74, column: 19, text: 'broken := true', field: 'broken' },
 ]
 
 const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
@@ -283,7 +283,7 @@ const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
   draft: (before, write) => produce<GroupAgentsState, Open<GroupAgentsState>>(before, write),
 }
 
-/** Agents that remember the hint of their last stop. (spec/cluster/models/recovery.mu:25) */
+/** Agents that remember the hint of their last stop. (spec/cluster/models/recovery.mu:26) */
 export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   hears: Run | BaseDies | BaseBreaks | Forgive | StepBack,
   emits: Ended | Settles | Ask,
@@ -292,7 +292,7 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   kind: 'machine',
   name: 'GroupAgents',
   module: 'cluster/models/recovery',
-  hash: '8a25f9deb1903faa9a1d03c67e2fa19bc5a02e881a5c4fd62ca848cc6445290d',
+  hash: '3fe5ba2fc36caa5714b2cd2f795f3a42517d08a1691cb569137e61537e497cf1',
   config: settingsOfGroupAgents.fields,
   phases: [],
   state: rulesOfGroupAgents.state,
@@ -347,13 +347,13 @@ function reactOfAnnouncements(name: string): Reaction<AnnouncementsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:87 */
+/** spec/cluster/models/recovery.mu:88 */
 function onSettles(x: AnnouncementsWork, node: NodeId): void {
   const { state } = x
   state.owed = x.wrote(0, union(state.owed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/recovery.mu:88 */
+/** spec/cluster/models/recovery.mu:89 */
 function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withinThreshold', notice !== null ? (notice.left ?? 0) >= 0 && (notice.left ?? 0) <= threshold : true)
@@ -364,7 +364,7 @@ function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: 
   }
 }
 
-/** spec/cluster/models/recovery.mu:100 */
+/** spec/cluster/models/recovery.mu:101 */
 function onAnnounce(x: AnnouncementsWork, { word: msg }: Announce, node: NodeId): void {
   x.assert(6, 'changesNothing', msg.kind === 'Ran' ? msg.job.task !== 'settle' : true)
 }
@@ -376,13 +376,13 @@ const settingsOfAnnouncements: Settings<AnnouncementsConfig> = {
 }
 
 const sitesOfAnnouncements: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 87, column: 34, text: 'owed := owed + { node }', field: 'owed' },
-  /* 1 */ { kind: 'assert', file, line: 90, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
-  /* 2 */ { kind: 'assert', file, line: 95, column: 25, text: '(notice != None) == (job.task in { "stop", "settle" })' },
-  /* 3 */ { kind: 'assert', file, line: 97, column: 25, text: 'job.task != "settle" or job.name == "service" and node in owed' },
-  /* 4 */ { kind: 'if', file, line: 98, column: 8, text: 'job.name == "service" and job.task in { "settle", "start" }' },
-  /* 5 */ { kind: 'assign', file, line: 98, column: 70, text: 'owed := owed - { node }', field: 'owed' },
-  /* 6 */ { kind: 'assert', file, line: 102, column: 28, text: 'match msg { OperationResult(job, _) => job.task != "settle" _ => true }' },
+  /* 0 */ { kind: 'assign', file, line: 88, column: 34, text: 'owed := owed + { node }', field: 'owed' },
+  /* 1 */ { kind: 'assert', file, line: 91, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
+  /* 2 */ { kind: 'assert', file, line: 96, column: 25, text: '(notice != None) == (job.task in { "stop", "settle" })' },
+  /* 3 */ { kind: 'assert', file, line: 98, column: 25, text: 'job.task != "settle" or job.name == "service" and node in owed' },
+  /* 4 */ { kind: 'if', file, line: 99, column: 8, text: 'job.name == "service" and job.task in { "settle", "start" }' },
+  /* 5 */ { kind: 'assign', file, line: 99, column: 70, text: 'owed := owed - { node }', field: 'owed' },
+  /* 6 */ { kind: 'assert', file, line: 103, column: 28, text: 'match msg { OperationResult(job, _) => job.task != "settle" _ => true }' },
 ]
 
 const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
@@ -394,12 +394,12 @@ const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
   draft: (before, write) => produce<AnnouncementsState, Open<AnnouncementsState>>(before, write),
 }
 
-/** spec/cluster/models/recovery.mu:82 */
+/** spec/cluster/models/recovery.mu:83 */
 export const Announcements: Machine<AnnouncementsConfig, AnnouncementsState> = {
   kind: 'monitor',
   name: 'Announcements',
   module: 'cluster/models/recovery',
-  hash: '88c9e159048d8b895ddf011f7febd167b08ccbad75860c1d9bec32ab4e9cccbf',
+  hash: '177ef9ee6a19b15876c0d77366016bc51e0131651dd5917db46931c38438dc9f',
   config: settingsOfAnnouncements.fields,
   phases: [],
   state: rulesOfAnnouncements.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '5fcff5265d97064f7b4dea7dc2ea83dd7bc9a2f856923566d3946eb6009b0dd1',
+  hash: '61546e619c48d35824ef216f61d3d6ebcf42409c89f3b123fef9df15f35914e7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '626fb9743d5946551484bfd31c1046d80d6fe0a030bf0c7ee00fb4dc604efc93',
+  hash: '96d2e9b9d22869e25459a9cfba375063fe27aa62a3879f27f0bc253ea7196c7e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -2,7 +2,7 @@
 
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
-import type { Machine, Named, Site } from '../../../src/core/machine.ts'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
 import { alter, among, append, emptySet, has, negate, union, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
@@ -69,7 +69,7 @@ const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/settling.mu:81 */
+/** spec/cluster/models/settling.mu:83 */
 export function startOrder(first2: number, next: number): Order {
   return Order$({
     name: 'order',
@@ -86,11 +86,11 @@ export function startOrder(first2: number, next: number): Order {
 /**
  * `web` starts after an interleaved clone, which starts after a clone with a single instance. The second instance of the former can never
  * start, so the scheduler restarts `web` in every transition. The resource `shop` needs a ticket.
- * (spec/cluster/models/settling.mu:95)
+ * (spec/cluster/models/settling.mu:97)
  */
 export function behindUnrunnableInstance(): Cluster {
   const given2 = sized(2)
-  const web = itemAt(given2.cib.resources, 0, '97:13')
+  const web = itemAt(given2.cib.resources, 0, '99:13')
   const single = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1, number: 1 })]]))
   const interleaved = set(mapOf<string, Value>([['interleave', value('true', true, null)]]))
   return alter(given2, {
@@ -112,7 +112,7 @@ export function behindUnrunnableInstance(): Cluster {
   })
 }
 
-/** spec/cluster/models/settling.mu:137 */
+/** spec/cluster/models/settling.mu:140 */
 export function withOtherAgent(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -120,20 +120,20 @@ export function withOtherAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '137:43'), { type: 'Other' }),
-        '137:43',
+        alter(itemAt(given3.cib.resources, 0, '140:43'), { type: 'Other' }),
+        '140:43',
       ),
     }),
   })
   return given3
 }
 
-/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:160) */
+/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:164) */
 export function needingAttribute(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
     cib: alter(given3.cib, {
-      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '161:54'), { name: 'address' })),
+      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '165:54'), { name: 'address' })),
     }),
   })
   const rule = Attribute$({ kind: 'Attribute', name: 'up', test: 'Undefined', than: valueOne, as: 'Text' })
@@ -154,7 +154,7 @@ export function needingAttribute(given2: Cluster): Cluster {
 
 /**
  * A promotable clone without monitors, whose first node has the highest promotion score.
- * (spec/cluster/models/settling.mu:218)
+ * (spec/cluster/models/settling.mu:224)
  */
 export function favouringFirst(count: number): Cluster {
   let cluster: Cluster = promotable(sized(count), false)
@@ -163,8 +163,8 @@ export function favouringFirst(count: number): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         1,
-        alter(itemAt(cluster.cib.resources, 1, '220:3'), { operations: List.of<Operation>() }),
-        '220:3',
+        alter(itemAt(cluster.cib.resources, 1, '226:3'), { operations: List.of<Operation>() }),
+        '226:3',
       ),
     }),
   })
@@ -173,15 +173,15 @@ export function favouringFirst(count: number): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '221:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '227:3'), {
           promotions: replaceAt(
-            itemAt(cluster.cib.nodes, 0, '221:3').promotions,
+            itemAt(cluster.cib.nodes, 0, '227:3').promotions,
             0,
-            alter(itemAt(itemAt(cluster.cib.nodes, 0, '221:3').promotions, 0, '221:3'), { score: 1000 }),
-            '221:3',
+            alter(itemAt(itemAt(cluster.cib.nodes, 0, '227:3').promotions, 0, '227:3'), { score: 1000 }),
+            '227:3',
           ),
         }),
-        '221:3',
+        '227:3',
       ),
     }),
   })
@@ -190,7 +190,7 @@ export function favouringFirst(count: number): Cluster {
 
 /**
  * The only instance has no promotion score, but a location constraint for the promoted role.
- * (spec/cluster/models/settling.mu:266)
+ * (spec/cluster/models/settling.mu:274)
  */
 export function promotedByLocation(): Cluster {
   let cluster: Cluster = preferring(favouringFirst(1), 0, 'a')
@@ -199,12 +199,12 @@ export function promotedByLocation(): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '268:3'), { promotions: List.of<Promotion>() }),
-        '268:3',
+        alter(itemAt(cluster.cib.nodes, 0, '276:3'), { promotions: List.of<Promotion>() }),
+        '276:3',
       ),
     }),
   })
-  const it = itemAt(cluster.cib.constraints, 0, '269:6')
+  const it = itemAt(cluster.cib.constraints, 0, '277:6')
   if (it.kind === 'Places') {
     const { _1: location } = it
     cluster = alter(cluster, {
@@ -219,6 +219,7 @@ export function promotedByLocation(): Cluster {
 export interface PromptAgentsConfig {
   readonly publishes: boolean
   readonly failedPromotions: number
+  readonly faulty: SortedSet<NodeId>
 }
 
 export interface PromptAgentsState {
@@ -281,13 +282,13 @@ function react(name: string): Reaction<PromptAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/settling.mu:42 */
+/** spec/cluster/models/settling.mu:44 */
 function onReconfigured(x: PromptAgentsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(0, labelIn(cluster))
 }
 
-/** spec/cluster/models/settling.mu:43 */
+/** spec/cluster/models/settling.mu:45 */
 function onRun(x: PromptAgentsWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(1, job.task === 'start')) {
@@ -298,7 +299,7 @@ function onRun(x: PromptAgentsWork, { job }: Run): void {
     state.stops = x.wrote(5, append(state.stops, job.name))
   }
   if (x.asked(6, job.task === 'promote')) {
-    state.promotions = x.wrote(7, int(state.promotions + 1, '49:46'))
+    state.promotions = x.wrote(7, int(state.promotions + 1, '51:46'))
   }
   if (x.asked(8, isProbe(job))) {
     state.probedBy = x.wrote(9, union(state.probedBy, setOf<string>([job.type])))
@@ -324,12 +325,12 @@ function onRun(x: PromptAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/settling.mu:62 */
+/** spec/cluster/models/settling.mu:64 */
 function onAttributeUpdated(x: PromptAgentsWork): void {
   x.arm(exits, 1000)
 }
 
-/** spec/cluster/models/settling.mu:63 */
+/** spec/cluster/models/settling.mu:65 */
 function onExits(x: PromptAgentsWork): void {
   const { state } = x
   if (!x.asked(14, state.writing !== null)) return x.refuse(14) // no agent waits
@@ -340,7 +341,7 @@ function onExits(x: PromptAgentsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/settling.mu:73 */
+/** spec/cluster/models/settling.mu:75 */
 function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): void {
   const { state } = x
   x.emit(ParametersCompared$({
@@ -350,10 +351,10 @@ function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/settling.mu:68 */
+/** spec/cluster/models/settling.mu:70 */
 function end(x: PromptAgentsWork, job: Job): void {
   const { config, self, state } = x
-  const fails = job.task === 'promote' && self === 1 && state.promotions <= config.failedPromotions
+  const fails = job.task === 'promote' && has(config.faulty, self) && state.promotions <= config.failedPromotions
   const code: number = fails ? 1 : job.task === 'monitor' && !has(state.active, job.name) ? 7 : 0
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
 }
@@ -362,31 +363,33 @@ const settings: Settings<PromptAgentsConfig> = {
   fields: [
     { name: 'publishes', shape: { kind: 'bool' }, optional: true },
     { name: 'failedPromotions', shape: { kind: 'int' }, optional: true },
+    { name: 'faulty', shape: { kind: 'set', of: { kind: 'node' } }, optional: true },
   ],
   defaults: {
     publishes: () => false,
     failedPromotions: () => 0,
+    faulty: () => setOf<NodeId>([1]),
   },
   requires: [],
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 42, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 1 */ { kind: 'if', file, line: 44, column: 8, text: 'job.task == "start"' },
-  /* 2 */ { kind: 'assign', file, line: 44, column: 30, text: 'active := active + { job.name }', field: 'active' },
-  /* 3 */ { kind: 'if', file, line: 45, column: 8, text: 'job.task == "stop"' },
-  /* 4 */ { kind: 'assign', file, line: 46, column: 7, text: 'active := active - { job.name }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 47, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
-  /* 6 */ { kind: 'if', file, line: 49, column: 8, text: 'job.task == "promote"' },
-  /* 7 */ { kind: 'assign', file, line: 49, column: 32, text: 'promotions := promotions + 1', field: 'promotions' },
-  /* 8 */ { kind: 'if', file, line: 50, column: 8, text: 'isProbe(job)' },
-  /* 9 */ { kind: 'assign', file, line: 50, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
-  /* 10 */ { kind: 'if', file, line: 51, column: 8, text: 'job.name == "web" and (job.task == "start" or isAdoptingProbe(job))' },
-  /* 11 */ { kind: 'assign', file, line: 52, column: 7, text: 'recorded := configured', field: 'recorded' },
-  /* 12 */ { kind: 'if', file, line: 54, column: 8, text: 'config.publishes and job.name == "web" and job.task in { "start", "stop" }' },
-  /* 13 */ { kind: 'assign', file, line: 55, column: 7, text: 'writing := Some(job)', field: 'writing' },
-  /* 14 */ { kind: 'when', file, line: 64, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
-  /* 15 */ { kind: 'assign', file, line: 65, column: 5, text: 'writing := None', field: 'writing' },
+  /* 0 */ { kind: 'assign', file, line: 44, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 1 */ { kind: 'if', file, line: 46, column: 8, text: 'job.task == "start"' },
+  /* 2 */ { kind: 'assign', file, line: 46, column: 30, text: 'active := active + { job.name }', field: 'active' },
+  /* 3 */ { kind: 'if', file, line: 47, column: 8, text: 'job.task == "stop"' },
+  /* 4 */ { kind: 'assign', file, line: 48, column: 7, text: 'active := active - { job.name }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 49, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
+  /* 6 */ { kind: 'if', file, line: 51, column: 8, text: 'job.task == "promote"' },
+  /* 7 */ { kind: 'assign', file, line: 51, column: 32, text: 'promotions := promotions + 1', field: 'promotions' },
+  /* 8 */ { kind: 'if', file, line: 52, column: 8, text: 'isProbe(job)' },
+  /* 9 */ { kind: 'assign', file, line: 52, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
+  /* 10 */ { kind: 'if', file, line: 53, column: 8, text: 'job.name == "web" and (job.task == "start" or isAdoptingProbe(job))' },
+  /* 11 */ { kind: 'assign', file, line: 54, column: 7, text: 'recorded := configured', field: 'recorded' },
+  /* 12 */ { kind: 'if', file, line: 56, column: 8, text: 'config.publishes and job.name == "web" and job.task in { "start", "stop" }' },
+  /* 13 */ { kind: 'assign', file, line: 57, column: 7, text: 'writing := Some(job)', field: 'writing' },
+  /* 14 */ { kind: 'when', file, line: 66, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
+  /* 15 */ { kind: 'assign', file, line: 67, column: 5, text: 'writing := None', field: 'writing' },
 ]
 
 const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
@@ -406,7 +409,8 @@ const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
 
 /**
  * Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
- * Only the first `failedPromotions` promotions on node 1 fail. (spec/cluster/models/settling.mu:23)
+ * Only the first `failedPromotions` promotions on the `faulty` nodes fail.
+ * (spec/cluster/models/settling.mu:24)
  */
 export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   hears: Reconfigured | Run | AttributeUpdated | CompareParameters,
@@ -416,7 +420,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '5b43869fc3a774659f10b5a5279a304cbabbe80eea86d9d84e2ce5a218d6108f',
+  hash: 'ac045d8a3ad7a4cd56122c5367ecc120702d530d2bf641f7ae0e36f49459addb',
   config: settings.fields,
   phases: [],
   state: rules.state,

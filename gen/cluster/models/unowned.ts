@@ -33,16 +33,16 @@ const takes$ = maker<Takes>('kind', 'job')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/unowned.mu:17 */
+/** spec/cluster/models/unowned.mu:18 */
 export function withReplica(given2: Cluster): Cluster {
   return withOpposite(given2, 'replica')
 }
 
-/** spec/cluster/models/unowned.mu:18 */
+/** spec/cluster/models/unowned.mu:19 */
 export function withOpposite(given2: Cluster, name2: string): Cluster {
   let cib: Cib = ticketed(given2, 'stop').cib
   const replica = Ticket$({ ticket: 'shop', resource: size(cib.resources), role: 0, loss: '' })
-  cib = alter(cib, { resources: append(cib.resources, alter(itemAt(cib.resources, 0, '21:42'), { name: name2 })) })
+  cib = alter(cib, { resources: append(cib.resources, alter(itemAt(cib.resources, 0, '22:42'), { name: name2 })) })
   cib = alter(cib, { constraints: append(cib.constraints, Unowned$({ kind: 'Unowned', _1: replica })) })
   return alter(given2, { cib })
 }
@@ -89,7 +89,7 @@ function react(name: string): Reaction<TwoAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/unowned.mu:37 */
+/** spec/cluster/models/unowned.mu:38 */
 function onRun(x: TwoAgentsWork, { job }: Run): void {
   const { state } = x
   if (x.asked(2, job.task === 'start')) {
@@ -102,12 +102,12 @@ function onRun(x: TwoAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/unowned.mu:41 */
+/** spec/cluster/models/unowned.mu:42 */
 function onTakes(x: TwoAgentsWork, { job }: Takes): void {
   finish(x, job)
 }
 
-/** spec/cluster/models/unowned.mu:42 */
+/** spec/cluster/models/unowned.mu:43 */
 function finish(x: TwoAgentsWork, job: Job): void {
   const { config, state } = x
   if (x.asked(0, job.task === 'stop')) {
@@ -129,11 +129,11 @@ const settings: Settings<TwoAgentsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 43, column: 8, text: 'job.task == "stop"' },
-  /* 1 */ { kind: 'assign', file, line: 43, column: 29, text: 'services := services - { job.name }', field: 'services' },
-  /* 2 */ { kind: 'if', file, line: 38, column: 8, text: 'job.task == "start"' },
-  /* 3 */ { kind: 'assign', file, line: 38, column: 30, text: 'services := services + { job.name }', field: 'services' },
-  /* 4 */ { kind: 'if', file, line: 39, column: 8, text: 'job.interval == 0' },
+  /* 0 */ { kind: 'if', file, line: 44, column: 8, text: 'job.task == "stop"' },
+  /* 1 */ { kind: 'assign', file, line: 44, column: 29, text: 'services := services - { job.name }', field: 'services' },
+  /* 2 */ { kind: 'if', file, line: 39, column: 8, text: 'job.task == "start"' },
+  /* 3 */ { kind: 'assign', file, line: 39, column: 30, text: 'services := services + { job.name }', field: 'services' },
+  /* 4 */ { kind: 'if', file, line: 40, column: 8, text: 'job.interval == 0' },
 ]
 
 const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
@@ -147,13 +147,13 @@ const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
 
 /**
  * A resource counts as running from the call of its start to the end of its stop, and outlives the daemon.
- * (spec/cluster/models/unowned.mu:27)
+ * (spec/cluster/models/unowned.mu:28)
  */
 export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, emits: Ended, messages: never }> = {
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '705560241145af4e0a27742b5a6126caac6441265c28dd1ea291d24a8f501ec7',
+  hash: 'bc97e841bc101ae93ec19a5e5638661fcccc6f426d5b214d3b0068ea057309fc',
   config: settings.fields,
   phases: [],
   state: rules.state,

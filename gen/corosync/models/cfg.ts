@@ -363,7 +363,7 @@ export const CfgClients: Machine<CfgClientsConfig, CfgClientsState, {
   kind: 'machine',
   name: 'CfgClients',
   module: 'corosync/models/cfg',
-  hash: 'a75e7d110174adc2d3e05dda4325f987c6f87500977b0d9fceaff6409030eb6a',
+  hash: '061587a522dc8d556e71901d9cb08fd3d814d8d1895c7880a9c8da86ec842e3a',
   config: settings.fields,
   phases: [],
   state: rules.state,

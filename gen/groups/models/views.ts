@@ -176,7 +176,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'groups/models/views',
-  hash: '0d5f6752e9838948d0e21695ac48efac2d44c9e314b76d105ebd28c9be9c912c',
+  hash: 'bb02a6cca4e6dc315ef025ae4f8c21dd3f3b6c7a647b6a8e9d32ef3a11599e3f',
   config: settings.fields,
   phases: [],
   state: rules.state,

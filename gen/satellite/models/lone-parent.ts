@@ -100,7 +100,7 @@ export const UsefulRetries: Machine<UsefulRetriesConfig, UsefulRetriesState> = {
   kind: 'monitor',
   name: 'UsefulRetries',
   module: 'satellite/models/lone-parent',
-  hash: '1249946dd509f92ca74a0cebcddd75bc5ce75a38f1a6b4179ae5601d7d6ee4f0',
+  hash: '7f9e427bf71300612003c34b0987f937acc132f14119b6f467f0567505ed263f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '66d53e121170cd528d47a9ce4bb0d9ba94c62b70cff13e04ceda13f77025d8fe',
+  hash: 'c6b1a7b190fc7ef822b43d71066c414bb76ac1c4709716cad792f56865365591',
   config: settings.fields,
   phases: [],
   state: rules.state,

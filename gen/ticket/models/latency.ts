@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '09981916c3dc4d7b5bfe62c2b32d7c1f5ef2dee031ea2731a609c1211b0b64b6',
+  hash: 'b118a4f9598b70e96b89f6f448b898ca0c56de874ec61d976d5e9cf176b393bf',
   config: settings.fields,
   phases: [],
   state: rules.state,

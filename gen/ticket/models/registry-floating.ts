@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '9604f37f4a31990618e73536321b4014c158da3773a93b8ddb485fe80e3dadac',
+  hash: 'f7f6e503711c89292f5faa9a95ec8293fb9993fc3906b63fc8eef2d946fd3c09',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -96,7 +96,7 @@ export const Flooder: Machine<FlooderConfig, FlooderState, { hears: Flood, emits
   kind: 'machine',
   name: 'Flooder',
   module: 'totem/models/evs-renewal',
-  hash: 'ee14c99ab62f0238565b04e53fb2f1d88c2295da45d31564d5d39dcffddfdfed',
+  hash: '19efa3a00124fdbd01530d200ea26351e76d241822b3a385374315539bc6f83f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -160,7 +160,7 @@ export const Correspondent: Machine<CorrespondentConfig, CorrespondentState, {
   kind: 'machine',
   name: 'Correspondent',
   module: 'totem/models/fragments',
-  hash: 'af75783d2bab302d3e91d615aa59a6e6b50dad44ff10ed960d2a4ff41b7b9409',
+  hash: '1a6c91bda22c8b1509f9289abdb8492fc2f3c3dc3ba16aaca0e3829edd55a7ea',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -933,7 +933,7 @@ export const LogLaws: Machine<LogLawsConfig, LogLawsState> = {
   kind: 'monitor',
   name: 'LogLaws',
   module: 'totem/properties/logs',
-  hash: '056d1ee5d029b6404c955710e24a495300ab0b6bf52a14c4cc3138897aaeef05',
+  hash: 'fba79ea567dcc32937399e69a0fa0211c0bc4f79928e65d0817fab6fa28c927d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -745,7 +745,7 @@ export const WireLaws: Machine<WireLawsConfig, WireLawsState> = {
   kind: 'monitor',
   name: 'WireLaws',
   module: 'totem/properties/wire',
-  hash: '8337cafdc2603b8e50bb97d07530e672ff0456431a8fe84e6ccc32c9109bf5fa',
+  hash: '7579af0919d839a65b15adc65de20e532fde53ee8f86dc65500fc02a9ded8ee6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -429,7 +429,7 @@ export const VoteBench: Machine<VoteBenchConfig, VoteBenchState, {
   kind: 'machine',
   name: 'VoteBench',
   module: 'votequorum/models/bench',
-  hash: 'b95f547f34115bbca574754a40b8cb2761d49d11975bd5ea701025b4e9b44851',
+  hash: '13453bba4dda2184569918069240a89993019d324a06136ddb172a33ad3a2973',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -101,7 +101,7 @@ export const Uncounted: Machine<UncountedConfig, UncountedState, { hears: Regula
   kind: 'machine',
   name: 'Uncounted',
   module: 'votequorum/models/conf-uncounted',
-  hash: 'eb082bc2bc9ef80bd1069787bc90b184d6b0a5bdd3cf45f94e5fada1ca4c350f',
+  hash: '26f26747abeda3a99a52d834504f47b18ba507f16190f6fcea33aef51ed63f2a',
   config: settings.fields,
   phases: [],
   state: rules.state,

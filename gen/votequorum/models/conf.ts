@@ -130,7 +130,7 @@ export const Formed: Machine<FormedConfig, FormedState> = {
   kind: 'monitor',
   name: 'Formed',
   module: 'votequorum/models/conf',
-  hash: 'd4749c03030902d28dabd96fae9e1c4f30812a9bf59f8cd5787c5255de2f0320',
+  hash: 'bc2284fa94f8100f757dcc6351c8973bf050012ef4c5f652f832324916e7a7bd',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -171,6 +171,7 @@ part of Controller {
       index := indexOf(steps)
     }
     abortTransition("the configuration has changed")
+    pausedPromotions := {}
     replica.cluster := given with { cib: atClusterTime(cib) }
   }
 }

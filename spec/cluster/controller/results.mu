@@ -3,16 +3,16 @@
 /// A node multicasts the results of its own operations. Every member records a delivered result in its replica, finishes the matching
 /// step, and aborts the transition if the result was not expected.
 
-use cluster/outcomes: Job, AgentResult, historyOf, isNewFailure, mustRecord, sameResource, isProbe, withUnfencedMark,
+use cluster/outcomes: Job, AgentResult, isNewFailure, mustRecord, sameResource, withUnfencedMark,
   withOutdatedParameters, failed
 use cluster/agent-calls: foundActive
 use cluster/agent-order: interruptsMonitors
 use cluster/fencer: FencingOver
-use cluster/migration: Route, concerns, continuations, isReprobe, stopsOn
+use cluster/migration: Route, concerns, continuations, isReprobe
 use cluster/peers: asFenced
 use cluster/rejoining: isSurvivor, withoutProbeFirst
 use cluster/steps: StepCommand, hostOf, withPredecessors
-use cluster/versions: reloadFollowsProtocol
+use cluster/planner/replanning: replansAtResult
 use cluster/messages: Announce, FencedAlive, Finished, Drain
 
 part of Controller {
@@ -37,25 +37,8 @@ part of Controller {
           setHostHistory(h, withOutdatedParameters(hostHistory(h), { job.name }))
           if from == self { own := withOutdatedParameters(own, { job.name }) }
         }
-        // The scheduler drops a reload in favour of a migration or a demotion, which leaves the old parameters in use.
-        if job.task == "demote"
-          and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable)
-          and no _, s in steps: stopsOn(s, job, Some(h)) {
-          abortTransition("a demotion has replaced a reload")
-        }
-        if job.task == "migrate_from" and historyOf(hostHistory(h), job).changedSinceStart == Some(Reloadable) {
-          // An abort would restart the resources that have yet to migrate after this one.
-          if ringProtocol >= reloadFollowsProtocol {
-            partial := true
-          } else {
-            abortTransition("a migration has replaced a reload")
-          }
-        }
-        when job.task != "notify" else "its result is not recorded, so another transition would only repeat it"
-        // The graph did not expect an action of an earlier transition, a failure, or a probe that finds the resource active.
-        if mine == {} or failed(job, ending) or isProbe(job) and ending.code != job.expected {
-          abortTransition("an operation had an unexpected result")
-        }
+        if job.task == "promote" and failed(job, ending) { noteFailedPromotion(from, job.name) }
+        arrange(replansAtResult(h, job, ending, mine != {}, hostHistory(h), steps))
       }
     }
   }

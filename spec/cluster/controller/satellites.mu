@@ -7,6 +7,8 @@
 use policy/unpack/options: optionsOf
 use policy/values: durationValue
 use cluster/fencer: Reappeared
+use cluster/outcomes: withTransientValue
+use cluster/versions: gateProtocol
 use cluster/peers: asLost, isClean, isOnline, asOnline
 use cluster/remote-messages: Directive
 use cluster/steps: hostOf
@@ -57,6 +59,10 @@ part of Controller {
   on RemoteLost(node) in Acting {
     when node in keys(replica.cluster.hosts) else "the satellite was removed from the CIB"
     let h = replica.cluster.hosts[node]
+    // The scheduler trusts a node that is lost during its shutdown, although it may run resources that it has not probed.
+    if ringProtocol >= gateProtocol {
+      setHostHistory(h, withTransientValue(hostHistory(h), "shutdown", None))
+    }
     replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])
     for _, ids in index.flying {
       if hostOf(steps[min(ids)]) == Some(h) { finish(ids) }

@@ -11,6 +11,7 @@ use totem/types: Regular, Transitional
 use votequorum/messages: QuorumChanged
 use cluster/calendar: datedParameters
 use cluster/outcomes: emptyHistory, isConfigured, withPendingOperation, withOutdatedParameters
+use cluster/gate/memory: rememberDoubts
 use cluster/migration: migratable
 use policy/unpack/options: usesUnfencing
 use cluster/rejoining: ResetUnproven, withProbeFirst, asSurvivor, doubtfulSurvivors, fencedSurvivors
@@ -37,6 +38,7 @@ part of Controller {
     reports := {}
     doubts := {}
     carried := {}
+    neverQuorate := {}
     cancel startupTimeout
   }
 
@@ -96,6 +98,7 @@ part of Controller {
     )
     if doubted != {} { emit Announce(msg: InDoubt(ring, resources: doubted)) }
     sendCarryover()
+    reportIfNeverQuorate()
     emit Announce(msg: StateReport(ring, report: mine))
   }
 
@@ -157,6 +160,7 @@ part of Controller {
     }
     asOf := seen
     doubted := doubts
+    rememberDoubts(memory, cib, doubts, members)
     doubts := {}
     cib.now := max([r.now for _, r in reports])
     cib.panics := exists _, r in reports: r.panics
@@ -186,7 +190,11 @@ part of Controller {
   /// no-quorum-policy=fence requires before it takes effect.
   routine updateQuorum() {
     replica.cluster.cib.quorate := quorum()
-    if quorum() { replica.cluster.cib.panics := true }
+    if quorum() {
+      replica.cluster.cib.panics := true
+      hadQuorum := true
+      neverQuorate := {}
+    }
     abortTransition("the membership or quorum has changed")
     emit Serving(quorate: quorum())
     awaitSatellites(false)

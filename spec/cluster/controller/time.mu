@@ -11,13 +11,11 @@
 
 use policy/cib: Cib
 use policy/dates: LocalTime
-use policy/state: SchedulerState
 use cluster/calendar: calendarOf, evaluatedAt, isOutdatedAt, timeAfter, timeOfCompilation, upcomingChanges
 use cluster/cleanup: CleanupRequest, covers
-use cluster/shutdown-locks: cleanupEndsLock, ShutdownLocks, datedAt, expiredAt, expiriesOf, locksAfter, locksInForce
+use cluster/shutdown-locks: cleanupEndsLock, ShutdownLocks, datedAt, expiredAt, expiriesOf
 use cluster/messages: Announce, Carryover, ClockRead, ReadClock
 use cluster/outcomes: AgentResult, Job, failed
-use cluster/versions: timelyExpiryProtocol
 
 part of Controller {
   state {
@@ -104,19 +102,9 @@ part of Controller {
 
   /// Dates a failure no earlier than the cluster's time. If its node's clock is behind, it would otherwise expire before any recovery.
   fn notBackdated(job: Job, ending: AgentResult): AgentResult =
-    if ringProtocol >= timelyExpiryProtocol and failed(job, ending)
-      then ending with { at: max(ending.at, replica.cluster.cib.now) }
-    else ending
+    if failed(job, ending) then ending with { at: max(ending.at, replica.cluster.cib.now) } else ending
 
   // ---------------------------------------------------------------- shutdown locks
-
-  /// Records the locks of a new transition. If it still had a lock that has now ended, another transition must follow.
-  routine recordLocks(work: SchedulerState) {
-    let kept = locksAfter(work, replica.cluster.hosts, locks)
-    if not keys(locksInForce(replica.cluster, locks)) subset keys(kept) { partial := true }
-    locks := kept
-    if exists _, lock in locks: lock.since == None { requestReading() }
-  }
 
   routine unlock(names: set<text>) {
     when names != {} else "no lock ends"

@@ -1,37 +1,30 @@
-/// Computes and executes transitions, like the transition engine of pacemaker-controld.
+/// Executes transitions, like the transition engine of pacemaker-controld.
 ///
-/// `afterEvent` runs after each event. If the transition is aborted and its actions have ended, `computeTransition` runs the scheduler.
+/// `afterEvent` runs after each event. If the transition is aborted and its actions have ended, `computeTransition` asks `cluster/planner`.
 /// `advance` then fires the steps whose predecessors have finished. Every member tracks every step, and executes only its own.
 
-use policy/cib: Cib
 use policy/values: durationValue
-use cluster/outcomes: mayRun, Job, NodeHistory, nodeHistoryOf, sameResource, withPendingOperation, withFailuresCleared,
-  withoutHistory, withoutMonitor, busy, cancelsMonitors, isMonitorEntry, isProbe, outcomesOf, withTransientValue
+use cluster/outcomes: mayRun, Job, NodeHistory, sameResource, withPendingOperation, withFailuresCleared, withoutHistory,
+  withoutMonitor, busy, cancelsMonitors, isMonitorEntry, outcomesOf
 use cluster/fence-levels: barredOn
 use cluster/fencer: Request
-use cluster/migration: Route, endsDanglingMigration, hasUnfenced, withMigrationRoute, routesOf, scheduleWithoutDeadlock,
-  withReprobes, withSafeMigrations, withTargetsPrepared, withTargetsStoppedLast, withoutOldRoutes
-use cluster/peers: activeIn, asShutDown, isOnline, withNodeHistory
+use cluster/gate/memory: rememberTransition
+use cluster/migration: Route, hasUnfenced, withMigrationRoute, routesOf
+use cluster/peers: activeIn, asShutDown, isOnline
+use cluster/planner: PlanInput, TransitionPlan, planTransition
+use cluster/planner/replanning: monitorCancelled, replansAtStep
 use cluster/progress: indexOf, windowOf, withBegun, withoutStep
-use cluster/cleanup: hidesFailure, ownProbesDue, replacedAgents, withoutCleanedUp
-use cluster/probes-first: probesFirst
+use cluster/cleanup: ownProbesDue, replacedAgents
 use cluster/reload: comparisonsDue
-use cluster/remote-grace: asLastReported, independentOf
-use cluster/shutdown-locks: withLocks
 use cluster/roster: rosterOf
-use cluster/steps: canonicalSteps, clearingsIn, promotingAfterProbes, fencingIn, hostOf, isUnblocked, probedResource,
-  readySteps, stopsSurplusInstance, taskOf, unabortable, withoutDoubtfulStarts
-use cluster/ticket-loss: afterOpposites, fencingMembersFirst, assumingActive, assumingPromoted, handsOver,
-  handsOverByFencing, mayRunWithoutTicket, urgentSteps, isVacated, underDeadman, withoutStartupFencing, withoutTicket,
-  withoutWaitingStarts
-use cluster/versions: oppositesProtocol, fencedOppositeProtocol, membersFirstProtocol, notifiesOnceProtocol,
-  reloadFollowsProtocol, demotedProbeProtocol, timelyExpiryProtocol, identityProtocol, unfencingProtocol
-use cluster/rejoining: probingBeforeUnfencing, stoppingSurvivorsFirst, unfencingFirst, unfencingOnlyWithQuorum,
-  withoutEarlyUnfencing
+use cluster/steps: fencingIn, hostOf, isUnblocked, readySteps, taskOf, unabortable
+use cluster/ticket-loss: mayRunWithoutTicket, isVacated, underDeadman, withoutTicket
+use cluster/versions: identityProtocol, unfencingProtocol
+use cluster/rejoining: unfencingFirst
 use cluster/recheck: nextExpiryIn
 use cluster/nodelist: RosterChanged
 use cluster/messages: SubmitRequest, ShutdownEscalated, TicketStopped, FencingNeeded, Departing, Planned, Execute,
-  ProtocolAgreed, CancelRecurring, Drain, RemotesSettled, booleanValue, nodesBeingRebooted, withTransientAttributes,
+  ProtocolAgreed, CancelRecurring, Drain, RemotesSettled, nodesBeingRebooted, withTransientAttributes,
   shutdownBarrierId, ringNodesOf
 
 part of Controller {
@@ -78,6 +71,7 @@ part of Controller {
   /// Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
   /// Fencing in progress continues across transitions.
   routine advance() {
+    when dissenter == None else "the status has to be exchanged again"
     when not awaitingNodes or hasLeftoverWithoutTicket() else "the starting cluster still waits for its nodes"
     if aborted { fireUnabortable() }
     when not awaitingSatellites else "satellites have yet to report"
@@ -191,112 +185,73 @@ part of Controller {
     emit FencingNeeded(requests)
   }
 
-  /// The scheduler's input. The nodes in `away` are satellites in their grace period.
-  fn schedulerInput(given: Cib, away: set<int>): Cib {
-    var cib = withoutOldRoutes(withSafeMigrations(asLastReported(given, away)))
-    for _, h in replica.cluster.hosts
-      & nodesBeingRebooted(
-        reports
-      ) {
-      cib.nodes[h] := withNodeHistory(
-        cib.nodes[h],
-        withTransientValue(nodeHistoryOf(cib.nodes[h]), "standby", Some(booleanValue(true)))
-      )
+  fn planInput(): PlanInput =
+    PlanInput(
+      cluster: withTransientAttributes(replica.cluster, attributes),
+      protocol: ringProtocol,
+      earlier: steps,
+      urgent: underWay() or awaitingNodes,
+      startingUp: awaitingNodes,
+      hasLeftovers: exists _, report in reports: report.unprobed != {},
+      unfencingFailed: unfencingFailed,
+      rebooting: nodesBeingRebooted(reports),
+      inGracePeriod: inGracePeriod,
+      doubted: doubted,
+      locks: locks,
+      pausedPromotions: pausedPromotions,
+      memory: rememberTransition(memory, replica.cluster, neverQuorate)
+    )
+
+  routine computeTransition() {
+    let input = planInput()
+    let plan = planTransition(input)
+    if plan.begins {
+      memory := input.memory
+      beginTransition(plan, input.urgent)
+    } else {
+      for _, s in plan.steps {
+        if s.command is ClearFailCount(h, name) { clearFailCount(h, name) }
+      }
     }
-    return cib
   }
 
-  /// Runs the scheduler, and installs its graph as the current transition, with the additional orderings and probes that
-  /// `cluster/probes-first`, `cluster/ticket-loss`, `cluster/remote-grace` and `cluster/migration` require. If actions are still in flight,
-  /// or the cluster still waits for its nodes, a ticket has been lost, and only the urgent steps are taken.
-  routine computeTransition() {
-    let urgent = underWay() or awaitingNodes
-    let cluster = withLocks(withTransientAttributes(replica.cluster, attributes), locks)
-    let away = toSet(values(cluster.hosts & inGracePeriod))
-    let cib = schedulerInput(if urgent then cluster.cib else withoutCleanedUp(cluster.cib), away)
-    let assumed = assumingPromoted(cib)
-    let transition = scheduleWithoutDeadlock(if urgent then assumingActive(assumed) else assumed)
-    let all = afterOpposites(promotingAfterProbes(canonicalSteps(transition)), cib)
-    let clearings = if urgent then {} else clearingsIn(all, replica.cluster.cib)
-    for _, s in clearings {
-      if s.command is ClearFailCount(h, name) { clearFailCount(h, name) }
-    }
-    when clearings == {} else "the scheduler has to run again without these fail counts"
-    let demoting = ringProtocol >= demotedProbeProtocol
-    let next = if urgent then urgentSteps(all, steps, cib) else withoutDoubtfulStarts(all, transition.work, demoting)
-    when not urgent or awaitingNodes or exists id, s in next: id >= 0 and s.command != PseudoAction
-      else "nothing is urgent, so the aborted transition keeps its notifications"
+  routine beginTransition(plan: TransitionPlan, urgent: bool) {
+    let work = plan.transition.work
+    sendDigest(plan.steps)
     aborted := false
     restarting := {}
-    steps := if ringProtocol >= oppositesProtocol then withoutWaitingStarts(next, transition.work) else next
-    if awaitingNodes and ringProtocol >= membersFirstProtocol {
-      steps := fencingMembersFirst(steps, cib)
-    }
-    if awaitingNodes { steps := withoutStartupFencing(steps, cib) }
-    if away != {} { steps := independentOf(steps, transition.work, away) }
-    if ringProtocol >= unfencingProtocol {
-      steps := stoppingSurvivorsFirst(unfencingOnlyWithQuorum(steps, transition.work), cib)
-    }
-    let count = size(steps)
-    if ringProtocol >= unfencingProtocol {
-      steps := probingBeforeUnfencing(steps, cib)
-      if urgent { steps := withoutEarlyUnfencing(steps, cib) }
-    }
-    if not urgent {
-      steps := probesFirst(steps, transition.work, probesMayFindActive(), not unfencingFailed)
-    }
-    partial := urgent or size(steps) < count
-    let deferred = { s.action for _, s in all } - { s.action for id, s in steps where id >= 0 }
-    if doubted != {} { doubted := doubted & { r.name for r in cib.resources } }
-    if not partial { steps := withReprobes(steps, transition.work, doubted) }
-    if not urgent { steps := withTargetsStoppedLast(steps, transition.work, doubted) }
-    if not urgent { steps := withTargetsPrepared(steps, transition.work) }
-    exposed := doubted != {} and hasUnfenced(all, transition.work)
+    refusals := []
+    steps := plan.steps
     index := indexOf(steps)
     due := keys(steps)
     backlog := {}
-    routes := routesOf(steps, transition.work)
-    unabortableSteps := unabortable(steps, transition.work)
-    delays := { a.node ?? 0: a.delay for a in transition.work.actions where a.delay > 0 }
+    doubted := plan.doubted
+    exposed := doubted != {} and hasUnfenced(plan.graph, work)
+    routes := routesOf(steps, work)
+    unabortableSteps := unabortable(steps, work)
+    delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }
     for ticket, done in vacant {
-      vacant[ticket] := not urgent and isVacated(transition.work, all, ticket)
+      vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
     }
-    if handsOver(transition.work, steps) { partial := true }
-    if ringProtocol >= fencedOppositeProtocol and handsOverByFencing(transition.work, steps) {
-      partial := true
+    arrangeAnew(plan.replans)
+    onlyNotified := plan.notifiesOnce
+    locks := plan.locks
+    if not urgent and exists _, lock in locks: lock.since == None { requestReading() }
+    nextExpiry := nextExpiryIn(work)
+    barred := match place() {
+      None => { r.name for r in replica.cluster.cib.resources }
+      Some(h) => barredOn(work, h)
     }
-    if stopsSurplusInstance(transition) { partial := true }
-    if ringProtocol >= reloadFollowsProtocol and endsDanglingMigration(steps, transition.work) {
-      partial := true
-    }
-    if hidesFailure(cluster.cib) and exists _, s in steps: probedResource(s) != None {
-      partial := true
-    }
-    planPromotionRetry(cib, transition.work)
-    if partial and not urgent and index.fences != {} and ringProtocol >= notifiesOnceProtocol {
-      onlyNotified := exists _, s in steps: taskOf(s) == "notify"
-    }
-    if not urgent { recordLocks(transition.work) }
-    if ringProtocol >= timelyExpiryProtocol { nextExpiry := nextExpiryIn(transition.work) }
-    match place() {
-      None => {
-        barred := { r.name for r in cib.resources }
-        if remotes != {} {
-          emit Planned(transition, host: -1, cluster: cluster, place: replica.place, deferred: deferred)
-        }
-      }
-      Some(h) => {
-        barred := barredOn(transition.work, h)
-        emit Planned(transition, host: h, cluster: cluster, place: replica.place, deferred: deferred)
-      }
-    }
+    when place() != None or remotes != {} else "this node executes and forwards nothing"
+    emit Planned(
+      plan.transition,
+      host: place() ?? -1,
+      cluster: plan.cluster,
+      place: replica.place,
+      deferred: plan.deferred
+    )
   }
-
-  /// Whether a resource that awaits its probe was active before a cleanup, or under a member's previous daemon.
-  fn probesMayFindActive(): bool =
-    (exists _, report in reports: report.unprobed != {})
-      or exists h in indices(replica.cluster.cib.nodes): exists history in hostHistory(h).histories: history.cleanedUp
 
   fn requestFor(host: int, action: text): Request =
     Request(
@@ -314,9 +269,12 @@ part of Controller {
     None => withPendingOperation(before, job)
   }
 
-  /// Records an operation as pending on every member, and runs it on its host. `id` is its step, if it has one.
+  /// Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
   routine beginOperation(h: int, job: Job, id: int?) {
     let route = get(routes, id ?? -1)
+    let admitted = passGate(h, job, route, id)
+    when admitted else "the gate has refused it"
+    arrange(replansAtStep(RunOperation(host: h, job: job), hostHistory(h)))
     let action = if id == None then -1 else steps[id ?? 0].action
     if job.task == "start" and job.name in locks { locks := locks - { job.name } }
     abandonMonitors(h, job)
@@ -361,8 +319,7 @@ part of Controller {
         emit CancelRecurring(job)
       }
       ClearFailCount(h, name) => {
-        // Another transition must schedule the actions that these failures prevented.
-        if withFailuresCleared(hostHistory(h), name) != hostHistory(h) { partial := true }
+        arrange(replansAtStep(step.command, hostHistory(h)))
         clearFailCount(h, name)
       }
       DeleteHistory(h, name) => {
@@ -370,8 +327,10 @@ part of Controller {
         let mayBeActive = exists one in hostHistory(h).histories: one.name == name and mayRun(one.entries)
         when not mayBeActive or no r in replica.cluster.cib.resources: r.name == name
           else "the history shows the agent with which the resource has to be stopped"
-        // Another transition must probe the resource, and may start it where its failures had banned it.
-        if withoutHistory(hostHistory(h), name) != hostHistory(h) { partial := true }
+        arrange(replansAtStep(step.command, hostHistory(h)))
+        if not mayBeActive and exists one in hostHistory(h).histories: one.name == name {
+          memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }
+        }
         deleteHistory(h, name)
       }
       // A migration may still arrive, so the node cannot claim to run nothing. It leaves uncleanly, and will be fenced.
@@ -406,13 +365,11 @@ part of Controller {
   /// has matched two instances of an anonymous clone to the same resource on a node.
   routine abandonMonitors(host: int, job: Job) {
     let monitors = [o for o in outcomesOf(hostHistory(host), job) where isMonitorEntry(o)]
-    // A probe that the controller has added may cancel a monitor that the graph takes for running.
-    if isProbe(job) and monitors != [] { partial := true }
     when cancelsMonitors(job) and exists o in monitors: o.status == -1 else "no monitor is pending"
     for command, ids in index.flying {
       if command is RunOperation(h, other) and h == host and other.interval > 0 and sameResource(other, job) {
         finish(ids)
-        partial := true
+        arrange([monitorCancelled])
       }
     }
   }

@@ -5,7 +5,7 @@
 /// A member receives a new ring in two steps. `Formed` brings the transitional and the regular configuration, with the old quorum. Once
 /// every member is `Ready`, `Synced` brings the new quorum. Messages that the old ring had not ordered are delivered after that.
 
-use totem/types: Ring, SyncDone, Regular, Transitional
+use totem/types: Ring, SyncDone, Regular, RenewRing, Transitional
 use votequorum/messages: QuorumChanged
 use cluster/properties: PoweredOff, PoweredOn, QuorumsIntersect
 use cluster/disruptions: ContactLost
@@ -28,8 +28,10 @@ message Welcome(boots: int)
 message Switch(node: Node)
 message Switched(node: Node)
 message KillDaemon
+message Renew
 
 signal Gone(peer: Node)
+signal JoinRing
 signal Booted(boots: int)
 /// The daemon of this node ends.
 signal DaemonExited as "Dark"
@@ -65,6 +67,8 @@ machine Room {
   config {
     /// Machines that have a power switch, and are in no ring.
     outside: set<Node> = {}
+    /// A starting daemon reaches only the ring of this node, if that has one.
+    neighbour: Node? = None
   }
   durable {
     highest: int = 0
@@ -103,6 +107,8 @@ machine Room {
     send Welcome(boots: get(boots, peer) ?? 0) to peer
     if peer in config.outside {
       present := present + { peer }
+    } else if config.neighbour is Some(other) and other in rings {
+      form(peersOf(other) + { peer })
     } else if bootsAlone {
       bootsAlone := false
       emit ContactLost(machines: keys(rings) + { peer })
@@ -135,6 +141,7 @@ machine Room {
   on LoseToken(node) {
     if node in keys(rings) { form(peersOf(node)) }
   }
+  on Renew from peer { emit LoseToken(node: peer) }
   on BootAlone { bootsAlone := true }
   on BootTogether { bootsTogether := true }
   on Mend {
@@ -257,6 +264,10 @@ machine RoomPort {
     quorum: int
     /// The number of members that must have been in one ring before there is quorum, as with `wait_for_all`.
     all: int = 0
+    /// A ring with this node has quorum whatever its size.
+    tieBreaker: Node? = None
+    /// Otherwise the daemon waits for `JoinRing`.
+    joinsAtStart: bool = true
     /// The fence device reports its success after a delay.
     slow: bool = false
     /// The fence device acts after a delay.
@@ -275,7 +286,11 @@ machine RoomPort {
   timer switches(node: Node) = 1s
   timer tells(node: Node) = 1s
 
-  on start { send Here to config.room }
+  on start {
+    if config.joinsAtStart { send Here to config.room }
+  }
+  on JoinRing { send Here to config.room }
+  on RenewRing { send Renew to config.room }
   on Welcome(boots) {
     welcomed := true
     emit Booted(boots)
@@ -299,7 +314,7 @@ machine RoomPort {
     let votes = size(members)
     complete := complete or votes >= config.all
     emit QuorumChanged(
-      quorate: complete and votes >= config.quorum,
+      quorate: complete and (votes >= config.quorum or exists n in members: Some(n) == config.tieBreaker),
       members: members,
       total: votes,
       quorum: config.quorum,

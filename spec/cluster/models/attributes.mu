@@ -1,6 +1,6 @@
 /// Transient node attributes under the controller: promotion scores across restarts and fencing, dampening, and notifications.
 
-use cluster/properties: ActiveOnce, FreshScores, PromotedByScore, ScoreRequested
+use cluster/properties: SoundPlans, ActiveOnce, FreshScores, PromotedByScore, ScoreRequested
 use policy/cib: Promotion
 use cluster/controller: Controller
 use cluster/messages: Announced, Cluster, RunAgent
@@ -76,7 +76,7 @@ model AttributeRules {
     links stream, notice Gone
     timers early <= 0
   }
-  monitors FreshScores, ActiveOnce
+  monitors FreshScores, ActiveOnce, SoundPlans
   begins idle:
     forall a, b in members:
       a.up
@@ -146,6 +146,7 @@ model ScoreFenced {
     operator Part(alone in { 1 }) at room <= 1
     operator Mend at room <= 1
   }
+  monitors SoundPlans
   begins idle: forall a in weak, b in strong: a.Trials.promoted and a.steps == {} and a.replica == b.replica
   sometimes returns:
     forall n in strong: 1 in n.fencedOnce and n.Controller.phase == Acting and 1 in n.Controller.members
@@ -186,6 +187,7 @@ model ScoreNotified {
   world {
     links stream, notice Gone
   }
+  monitors SoundPlans
   always toldOfStart: forall n in members: n.Trials.promoted implies n.notified
   sometimes promotes: exists n in members: n.Trials.promoted
   expect holds, distinct 36

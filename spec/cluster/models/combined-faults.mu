@@ -3,9 +3,9 @@
 ///
 /// Models with restarts bound the number of rings, because a node that always returns before the fence device acts is fenced for ever.
 
-use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
+use cluster/properties: SoundPlans, ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
 use cluster/disruptions: NoNeedlessDisruption
-use cluster/models/cibs: sized, bare, promotable, frozen, withQuorumPolicy, inMaintenance, withDisabled, withOption
+use cluster/models/cibs: sized, bare, promotable, inMaintenance, withDisabled, withOption
 use cluster/models/world: Controlled, ExecutorRules, Fail, Command, OperatorRequest, web, primary
 use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Tear, Straddle, LoseToken, BootAlone, Mend, Unplug,
   Kill, KillAll, twoSupplies, outdatedList
@@ -21,7 +21,7 @@ model ClusterGuarantees {
     links stream, notice Gone
     timers early <= 0
   }
-  monitors ActiveOnce, ChangesKept, FencedIsOff, NoNeedlessDisruption, ExecutorRules
+  monitors ActiveOnce, ChangesKept, FencedIsOff, NoNeedlessDisruption, ExecutorRules, SoundPlans
   fair weak deliver, restarts
   fair strong timers
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == size(members)
@@ -327,32 +327,6 @@ model StartupOrphan of PairOrphan {
     operator Command(wish in { Replace }) at { 1 } <= 1
   }
   expect holds, distinct 251
-}
-
-/// A probe fails on a node without quorum, under `no-quorum-policy=freeze`.
-model FrozenProbe of ClusterGuarantees {
-  nodes members: 1 of Controlled {
-    RoomPort { room: 2, quorum: 2 },
-    Controller { initial: frozen(sized(3)) },
-    Trials { broken: { "monitor" } }
-  }
-  nodes room: 1 of Rooms
-  begins settled: 1.awaitingNodes
-  always eventually idles: 1.idle
-  expect holds, distinct 10
-}
-
-/// The probe of a promotable clone fails on a node without quorum, under `no-quorum-policy=demote`.
-model DemotedProbe of ClusterGuarantees {
-  nodes members: 1 of Controlled {
-    RoomPort { room: 2, quorum: 2 },
-    Controller { initial: withQuorumPolicy(promotable(sized(3), false), "demote") },
-    Trials { broken: { "monitor" } }
-  }
-  nodes room: 1 of Rooms
-  begins settled: 1.awaitingNodes
-  always eventually idles: 1.idle
-  expect holds, distinct 10
 }
 
 /// Every notification fails.

@@ -157,7 +157,7 @@ model MixedReleases of ClusterGuarantees {
   nodes older: 1 of Controlled {
     RoomPort { room: 4, quorum: 2 },
     Controller { initial: sized(3) },
-    Replicator { protocol: 4 }
+    Replicator { protocol: 8 }
   }
   nodes room: 1 of Rooms
   world {
@@ -167,7 +167,7 @@ model MixedReleases of ClusterGuarantees {
   begins settled: forall n in members: n.up and n.idle and size(n.Controller.members) == 3
   always commonProtocol:
     forall n in members:
-      n.Controller.phase == Acting implies n.Controller.ringProtocol == (if 3 in n.replicas then 4 else 9)
+      n.Controller.phase == Acting implies n.Controller.ringProtocol == (if 3 in n.replicas then 8 else 9)
   sometimes failsOver: 2.Trials.active
   expect holds, distinct 93
 }

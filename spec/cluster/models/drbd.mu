@@ -22,7 +22,7 @@ use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/messages: Cluster, Planned, Reconfigured, RequestAnswered, SubmitRequest, Synchronized
 use cluster/peers: isClean, isOnline
-use cluster/properties: Activated, ActiveOnce, Deactivated
+use cluster/properties: SoundPlans, Activated, ActiveOnce, Deactivated
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms, Unplug
 use cluster/models/cibs: promotable, sized, value
@@ -149,7 +149,7 @@ model DrbdLinkCut {
     operator LinkLost at members <= 2
     operator Command(wish in { Standby }) at 1 <= 1
   }
-  monitors ActiveOnce, NoOutdatedPrimary
+  monitors ActiveOnce, NoOutdatedPrimary, SoundPlans
   begins runs: 1.Trials.promoted and forall n in members: n.up and n.idle
   sometimes writes: NoOutdatedPrimary.writers != {}
   expect holds, distinct 1_719

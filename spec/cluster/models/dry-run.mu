@@ -1,8 +1,9 @@
-/// An operator who makes a dry run before each command. The prediction uses the same functions as `--dry-run` (`survival/reaction`).
+/// An operator who makes a dry run before each command. The prediction uses the same functions as `--dry-run` (`survival/dry-run`).
 
+use survival/dry-run: predictTransition
 use survival/faults: asRecorded, cleanUpResources
 use survival/fencer: Fencer
-use survival/reaction: executePlan, historyAt, maxTransitions, planOf, storeHistory
+use survival/reaction: historyAt, maxTransitions, storeHistory
 use survival/situation: ClusterState, withNodeFlag
 use cluster/dry-runs: Predicted, RoleChange, changesRole
 use cluster/messages: Clock, Cluster, Planned, RequestAnswered
@@ -41,10 +42,12 @@ fn predict(cluster: Cluster, wish: OperatorRequest): set<RoleChange> {
   let nodes = { h: n for n, h in cluster.hosts }
   var state = afterRequest(asRecorded(cluster.cib), wish)
   var actions: set<RoleChange> = {}
-  while planOf(state.cib).steps != {} limit maxTransitions(cluster.cib) {
-    let result = executePlan(state, planOf(state.cib), Fencer(levels: [], watchdog: false, priorities: false))
-    state := result.cluster
-    for command in result.done {
+  var continues = true
+  while continues limit maxTransitions(cluster.cib) {
+    let next = predictTransition(state, Fencer(levels: [], watchdog: false, priorities: false))
+    continues := next.continues
+    state := next.result.cluster
+    for command in next.result.done {
       if command is RunOperation(h, job) and changesRole(job.task) {
         actions := actions + { RoleChange(node: nodes[h], resource: job.name, task: job.task) }
       }

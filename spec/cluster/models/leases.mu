@@ -146,10 +146,3 @@ model LeaseAtStartup of ClusterGuarantees {
   sometimes waits: 1.up and 1.awaitingNodes and 1.active
   expect holds, distinct 218
 }
-
-/// With `loss-policy=fence`, the member is fenced at once too. The scheduler orders that after the fencing of the absent node.
-model DeadmanAtStartup of LeaseAtStartup {
-  nodes members { Controller { initial: ticketed(sized(2), "fence") }, Console { base: ticketed(sized(2), "fence") } }
-  sometimes fences: 1.up and 1.awaitingNodes and 1 in keys(1.Controller.fencing)
-  expect holds, distinct 232
-}

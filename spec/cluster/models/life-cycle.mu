@@ -3,6 +3,7 @@
 ///
 /// The models named `…Before` use protocol 8, which takes the CIB's names and every folder as given, and show the faults.
 
+use cluster/properties: SoundPlans
 use totem/types: Ring, Regular, SyncDone
 use votequorum/messages: QuorumChanged
 use cluster/outcomes: AgentResult
@@ -271,7 +272,7 @@ model OldExports {
     }
     operator LoadExport(export in { OtherIds, OldName, Fewer }) at { 1 } <= 2
   }
-  monitors Machines, Folders
+  monitors Machines, Folders, SoundPlans
   sometimes recovered: Machines.running == { "a" } and not 3.up
   expect holds, distinct 60
 }
@@ -343,7 +344,7 @@ model RemovedInMaintenance {
     operator StopNode at { 3 } <= 1
     operator ReloadFile(reuses in { false }) at { 1 } <= 1
   }
-  monitors Machines
+  monitors Machines, SoundPlans
   sometimes removed: 3 not in 1.replica.cluster.hosts and Machines.running == { "a" }
   expect holds, distinct 72
 }
@@ -394,7 +395,7 @@ model SuppliedWithoutNode of ForeignJoiner {
   world {
     operator LoadExport(export in { Fewer }) at { 1 } <= 1
   }
-  monitors Machines, Folders, Supplied
+  monitors Machines, Folders, Supplied, SoundPlans
   sometimes setAside: size(3.discarded) == 1
   expect holds, distinct 281
 }

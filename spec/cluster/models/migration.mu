@@ -1,6 +1,6 @@
 /// Live migration under faults. The guest travels over a network of its own, which works while the ring is partitioned.
 
-use cluster/properties: PoweredOff, PoweredOn
+use cluster/properties: SoundPlans, PoweredOff, PoweredOn
 use cluster/controller: Controller
 use cluster/agent-calls: activeRecordAfter, usesRecordedCall
 use cluster/messages: Cluster, Planned, Execute, RunAgent, AgentExited, CompareParameters, ParametersCompared,
@@ -149,6 +149,7 @@ model Migration {
     timers early <= 0
     operator Command(wish in { Standby }) at 1 <= 1
   }
+  monitors SoundPlans
   begins runs:
     (forall o in room: o.guests == { 1 })
       and forall a, b in members: a.up and a.Controller.phase == Acting and a.steps == {} and a.replica == b.replica

@@ -10,7 +10,7 @@ use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/messages: Announce, CancelRecurring, Cluster, Execute, Planned, Reconfigured
 use cluster/outcomes: failed
-use cluster/properties: ActiveOnce, Activated, Deactivated
+use cluster/properties: SoundPlans, ActiveOnce, Activated, Deactivated
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill, Unplug
 use cluster/models/cibs: monitored, monitoredByRole, preferringB, promotable, sized, unmanaged, unpromoted, withAddress,
@@ -63,7 +63,7 @@ model UnfencingInCycle of ClusterGuarantees {
     operator Command(wish in { Replace }) at { 1 } <= 1
     operator Kill at { 2 } <= 1
   }
-  monitors ActiveOnce, NoEndlessNotifying
+  monitors ActiveOnce, NoEndlessNotifying, SoundPlans
   sometimes serves: 1.idle and 1.address
   expect holds, distinct 605_111
 }
@@ -110,7 +110,7 @@ model StartedByHandAfterCleanup of StartedByHand {
     operator Die at members <= 1
     operator Recover at members <= 1
   }
-  monitors ActiveOnce, NoNeedlessDisruption, NoSecondStart
+  monitors ActiveOnce, NoNeedlessDisruption, NoSecondStart, SoundPlans
   expect holds, distinct 38_721
 }
 
@@ -149,7 +149,7 @@ model FailureChangedBack of ClusterGuarantees {
     operator Command(wish in { RedefineInMaintenance, Restore }) at members <= 2
     operator Die at members <= 1
   }
-  monitors ActiveOnce, NoNeedlessDisruption, FailureFound
+  monitors ActiveOnce, NoNeedlessDisruption, FailureFound, SoundPlans
   always keepsFailure:
     FailureFound.ever and FailureFound.cancelled and first(1.wishes) != Some(Restore) implies 1.own.failures != []
   sometimes restored: 1.idle and 1.own.failures != [] and 1.acknowledged == { RedefineInMaintenance, Restore }
@@ -199,7 +199,7 @@ model DemotedAfterRecovery of ClusterGuarantees {
     operator Fail at members <= 1
     operator Command(wish in { Resume }) at members <= 2
   }
-  monitors ActiveOnce, NoNeedlessDisruption, RecoveredOnce
+  monitors ActiveOnce, NoNeedlessDisruption, RecoveredOnce, SoundPlans
   sometimes promotedAgain: 1.promoted and exists f in 1.own.failures: f.task == "demote"
   expect holds, distinct 4_582
 }
@@ -296,7 +296,7 @@ model DryRuns of ClusterGuarantees {
     operator Fail at { 2 } <= 1
     gone after DaemonExited
   }
-  monitors ActiveOnce, NoNeedlessDisruption, DryRunHolds
+  monitors ActiveOnce, NoNeedlessDisruption, DryRunHolds, SoundPlans
   always allAsPredicted:
     (forall n in members: n.up and n.idle) and not 1.unanswered implies DryRunHolds.outstanding == {}
   sometimes predicts: DryRunHolds.outstanding != {}

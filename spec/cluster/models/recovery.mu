@@ -1,5 +1,6 @@
 /// Recovery hints under the real controller and scheduler, for a group of `base` and `service`, which depends on `base`.
 
+use cluster/properties: SoundPlans
 use policy/cib: ResourceEntry
 use policy/values: Value
 use cluster/cleanup: CleanupRequest
@@ -127,7 +128,7 @@ model RecoveryCounts {
     timers early <= 0
     operator BaseDies at { 1 } <= 3
   }
-  monitors Announcements
+  monitors Announcements, SoundPlans
   begins runs: "service" in 1.active and forall n in members: n.steps == {}
   always countsDown:
     forall n in members: "base" in n.expecting implies n.told["base"].left == Some(threshold - n.deaths)
@@ -156,7 +157,7 @@ model RecoverySettles {
     operator StepBack at { 1 } <= 1
     faults <= 3
   }
-  monitors Announcements
+  monitors Announcements, SoundPlans
   begins runs: "service" in 1.active and forall n in members: n.steps == {}
   fair weak deliver
   fair strong timers

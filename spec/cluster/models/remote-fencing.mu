@@ -1,6 +1,6 @@
 /// The fencing of a satellite that comes back too late.
 
-use cluster/properties: ActiveOnce, FencedIsOff
+use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff
 use cluster/fencer: CallFenceAgent, FenceAgentResult
 use cluster/models/abstract-ring: DaemonExited, Carry, Mend, Tear, Ordered
 use cluster/models/world: Command, OperatorRequest
@@ -29,7 +29,7 @@ model RemoteFencedOnce of RemoteRules {
     }
   }
   within tenures: forall m in members: m.serial <= 6
-  monitors ActiveOnce, FencedIsOff, OnSatellite, DeviceSuccess
+  monitors ActiveOnce, FencedIsOff, OnSatellite, DeviceSuccess, SoundPlans
   always fencedOnce: DeviceSuccess.calls <= 1
   sometimes returns: exists m in members: 1 in m.turnedAway
   expect holds, distinct 9_127
@@ -69,7 +69,7 @@ model RemoteFencedAgain of RemoteRules {
     }
   }
   within tenures: forall m in members: m.serial <= 6
-  monitors ActiveOnce, FencedIsOff, OnSatellite, DeviceSuccess
+  monitors ActiveOnce, FencedIsOff, OnSatellite, DeviceSuccess, SoundPlans
   // Timers fire only when nothing is in flight, so this says that the timer of the grace period is not needed.
   always prompt:
     (DeviceSuccess.reported and exists m in members: 1 in m.timed)

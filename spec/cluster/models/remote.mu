@@ -1,6 +1,6 @@
 /// A resource on a satellite, beside two members.
 
-use cluster/properties: ActiveOnce, FencedIsOff
+use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff
 use cluster/remote-executor: ShutDownSatellite
 use cluster/steps: inFlight, taskOf
 use cluster/models/world: Command, OperatorRequest
@@ -20,7 +20,7 @@ model RemoteRules {
     links stream, notice Gone
     timers early <= 0
   }
-  monitors ActiveOnce, FencedIsOff, OnSatellite
+  monitors ActiveOnce, FencedIsOff, OnSatellite, SoundPlans
   begins runs: OnSatellite.running and forall m in members: m.up and m.Controller.idle
   fair weak deliver, timers
   always agreed:

@@ -1,10 +1,10 @@
 /// Checks that the controller comes to rest, and places resources only by what it knows, with several resources whose agents end at once.
 
+use cluster/properties: SoundPlans
 use policy/cib: Location, Order, Ticket
 use policy/scores: infinity
-use policy/state: promoted
 use policy/values: Rule
-use cluster/attribute-values: Assignment, AttributeUpdate, AttributeValue
+use cluster/attribute-values: AttributeUpdate, AttributeValue
 use cluster/attributes: Attributes, AttributeUpdated, UpdateAttribute
 use cluster/controller: Controller
 use cluster/executor: Executor
@@ -15,15 +15,16 @@ use cluster/messages: AgentExited, Cluster, CompareParameters, ParametersCompare
 use cluster/outcomes: AgentResult, Job, isAdoptingProbe, isProbe, valueOne
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms
-use cluster/models/cibs: preferring, promotable, redefined, set, sized, value, withResourceOption
+use cluster/models/cibs: promotable, redefined, set, sized, value, withResourceOption
 use cluster/models/world: Command, Console, FragileDisk, OperatorRequest, labelIn
 
 /// Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
-/// Only the first `failedPromotions` promotions on node 1 fail.
+/// Only the first `failedPromotions` promotions on the `faulty` nodes fail.
 machine PromptAgents {
   config {
     publishes: bool = false
     failedPromotions: int = 0
+    faulty: set<Node> = { 1 }
   }
   state {
     active: set<text> = {}
@@ -66,7 +67,7 @@ machine PromptAgents {
     end(job)
   }
   routine end(job: Job) {
-    let fails = job.task == "promote" and self == 1 and promotions <= config.failedPromotions
+    let fails = job.task == "promote" and self in config.faulty and promotions <= config.failedPromotions
     let code = if fails then 1 else if job.task == "monitor" and job.name not in active then 7 else 0
     emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
   }
@@ -128,6 +129,7 @@ model RevokeBesideRestart {
     timers early <= 0
     operator Command(wish in { Revoke }) at 1 <= 1
   }
+  monitors SoundPlans
   begins idle: forall n in members: n.up and n.idle
   always comesToRest: forall n in members: size(n.stops) <= 3
   sometimes confirmed: get(1.vacant, "shop") == Some(true) and exists n in members: n.stops != []
@@ -149,6 +151,7 @@ model NewAgentProbed {
     timers early <= 0
     operator Command(wish in { Replace }) at 1 <= 1
   }
+  monitors SoundPlans
   begins idle: forall n in members: n.up and n.idle
   always probedFirst:
     (exists n in members: n.PromptAgents.active != {}) implies forall n in members: "Other" in n.probedBy
@@ -186,6 +189,7 @@ model RestartKeepsAttribute {
     timers early <= 0
     operator Command(wish in { Redefine }) at 1 <= 1
   }
+  monitors SoundPlans
   begins idle: 1.idle and 1.PromptAgents.active == { "web", "address" }
   always undisturbed: "address" not in toSet(1.stops)
   sometimes restarts: 1.idle and 1.stops == ["web"] and "web" in 1.PromptAgents.active
@@ -205,6 +209,7 @@ model RefreshedAfterRestartByHand {
     timers early <= 0
     operator Command(wish in { RedefineInMaintenance, Cleanup, Resume }) at 1 <= 3
   }
+  monitors SoundPlans
   begins idle: 1.idle and 1.PromptAgents.active == { "web" }
   within inOrder:
     1.wishes == take([RedefineInMaintenance, Cleanup, Resume], size(1.wishes))
@@ -222,76 +227,6 @@ fn favouringFirst(count: int): Cluster {
   return cluster
 }
 
-/// The promotion fails on the node with the highest score. The other node takes the role, and keeps it.
-model PromotionKeepsFailing {
-  nodes members: 2 of PromptNode {
-    RoomPort { room: 3, quorum: 1, all: 2 },
-    Controller { initial: withResourceOption(favouringFirst(2), "target-role", value("stopped", None, None)) },
-    PromptAgents { failedPromotions: 3 },
-    Console { base: favouringFirst(2) }
-  }
-  nodes room: 1 of Rooms
-  world {
-    links stream
-    timers early <= 0
-    operator Command(wish in { Replace }) at 1 <= 1
-  }
-  begins idle: forall n in members: n.up and n.idle
-  always comesToRest: 2.promotions <= 1
-  sometimes takesOver: 2.idle and 1.promotions == 1 and 2.promotions == 1
-  expect holds, distinct 236
-}
-
-/// Without another instance that could take the role, a failed promotion is repeated.
-model PromotionFailsOnce {
-  nodes members: 1 of PromptNode {
-    RoomPort { room: 2, quorum: 1 },
-    Controller { initial: withResourceOption(favouringFirst(1), "target-role", value("stopped", None, None)) },
-    PromptAgents { failedPromotions: 1 },
-    Console { base: favouringFirst(1) }
-  }
-  nodes room: 1 of Rooms
-  world {
-    links stream
-    timers early <= 0
-    operator Command(wish in { Replace }) at 1 <= 1
-  }
-  begins idle: 1.up and 1.idle
-  always hasPrimary: 1.idle implies 1.promotions != 1
-  sometimes succeeds: 1.idle and 1.promotions == 2
-  expect holds, distinct 20
-}
-
-/// The only instance has no promotion score, but a location constraint for the promoted role.
-fn promotedByLocation(): Cluster {
-  var cluster = preferring(favouringFirst(1), 0, "a")
-  cluster.cib.nodes[0].promotions := []
-  if cluster.cib.constraints[0] is RscLocation(location) {
-    cluster.cib.constraints := [RscLocation(location with { role: promoted })]
-  }
-  return cluster
-}
-
-/// A failed promotion is also repeated if only a constraint makes the instance eligible.
-model LocatedPromotionFails {
-  nodes members: 1 of PromptNode {
-    RoomPort { room: 2, quorum: 1 },
-    Controller { initial: withResourceOption(promotedByLocation(), "target-role", value("stopped", None, None)) },
-    PromptAgents { failedPromotions: 1 },
-    Console { base: promotedByLocation() }
-  }
-  nodes room: 1 of Rooms
-  world {
-    links stream
-    timers early <= 0
-    operator Command(wish in { Replace }) at 1 <= 1
-  }
-  begins idle: 1.up and 1.idle
-  always hasPrimary: 1.idle implies 1.promotions != 1
-  sometimes succeeds: 1.idle and 1.promotions == 2
-  expect holds, distinct 20
-}
-
 /// The only instance fails three promotions. The controller pauses between the later attempts, and does not give up.
 model PromotionBacksOff {
   nodes members: 1 of PromptNode {
@@ -306,10 +241,23 @@ model PromotionBacksOff {
     timers early <= 1
     operator Command(wish in { Replace }) at 1 <= 1
   }
+  monitors SoundPlans
   begins idle: 1.up and 1.idle
   fair weak deliver, timers
   sometimes fails: 1.promotions == 1
   leadsTo pauses: 1.promotions == 1 ~> 1.idle and 1.promotions < 4
   leadsTo succeeds: 1.promotions == 1 ~> 1.promotions == 4
   expect holds, distinct 96
+}
+
+/// The same on two nodes. The graph that recovers one instance promotes the other, so no plan leaves the role vacant.
+model BothPromotionsFail of PromotionBacksOff {
+  nodes members: 2 {
+    RoomPort { room: 3, all: 2 },
+    Controller { initial: withResourceOption(favouringFirst(2), "target-role", value("stopped", None, None)) },
+    PromptAgents { faulty: { 1, 2 } },
+    Console { base: favouringFirst(2) }
+  }
+  world { timers early <= 0 }
+  expect holds
 }

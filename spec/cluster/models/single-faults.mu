@@ -1,6 +1,6 @@
 /// The controller and the scheduler on three nodes, with one kind of fault at a time.
 
-use cluster/properties: ActiveOnce, FencedIsOff
+use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff
 use cluster/progress: indexOf
 use cluster/steps: readySteps
 use cluster/models/cibs: cluster
@@ -15,7 +15,7 @@ model ClusterRules {
     links stream, notice Gone
     timers early <= 0
   }
-  monitors ActiveOnce, FencedIsOff, ExecutorRules
+  monitors ActiveOnce, FencedIsOff, ExecutorRules, SoundPlans
   begins runs:
     exists n in members:
       n.Trials.active
@@ -116,6 +116,7 @@ model ClusterOrders {
     operator Mend at room <= 1
     operator Command(wish in { Grant }) at { 1, 3 } <= 1
   }
+  monitors SoundPlans
   begins runs:
     exists n in members:
       n.Trials.active
@@ -144,6 +145,7 @@ model ClusterCatchesUp {
     operator Command(wish in { Lenient }) at { 2 } <= 1
     operator Break at { 2 } <= 1
   }
+  monitors SoundPlans
   begins runs:
     exists n in members:
       n.Trials.active

@@ -1,6 +1,6 @@
 /// Models for walks, with more faults and commands than a search can cover.
 
-use cluster/properties: ActiveOnce, ChangesKept, FencedIsOff
+use cluster/properties: SoundPlans, ActiveOnce, ChangesKept, FencedIsOff
 use cluster/models/abstract-ring: DaemonExited, Part, Tear, LoseToken, Mend, Unplug, Kill
 use cluster/models/cibs: monitoredByRole, promotable, sized
 use cluster/models/combined-faults: ClusterGuarantees
@@ -26,5 +26,5 @@ model ClusterStorm of ClusterGuarantees {
     operator Fail at members <= 2
     operator Command(wish in { Redefine, Cleanup, Standby, Shutdown, FenceFirst }) at members <= 3
   }
-  monitors ActiveOnce, ChangesKept, FencedIsOff
+  monitors ActiveOnce, ChangesKept, FencedIsOff, SoundPlans
 }

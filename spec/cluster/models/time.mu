@@ -12,7 +12,7 @@ use cluster/leases: Leases
 use cluster/outcomes: failed
 use cluster/messages: Announce, Clock, ClockRead, Cluster, Planned, ReadClock, RunAgent, SubmitRequest
 use cluster/cleanup: CleanupRequest
-use cluster/properties: ActiveOnce, FencedIsOff, placesOf
+use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff, placesOf
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/replication: Replicator
 use cluster/models/abstract-ring: RoomPort, Rooms, DaemonExited, Kill
@@ -101,7 +101,7 @@ model DatedBan of ClusterGuarantees {
     Controller { initial: bannedForAWhile(sized(2)) }
   }
   nodes room: 1 of Rooms
-  monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption, RuleTimes
+  monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption, RuleTimes, SoundPlans
   always agreed:
     forall a, b in members:
       a.up
@@ -248,7 +248,7 @@ model ExpiryDuringFencing of ClusterGuarantees {
     operator Die at { 1 } <= 1
     operator Elapse at { 1 } <= 1
   }
-  monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption, RepeatedFailures
+  monitors ActiveOnce, FencedIsOff, NoNeedlessDisruption, RepeatedFailures, SoundPlans
   leadsTo fences: 2.Controller.fencing != {} ~> 2.Trials.active
   sometimes takenOver: 2.Trials.active
   expect holds, distinct 2_446

@@ -4,8 +4,8 @@ use cluster/controller: Controller
 use cluster/attributes: Attributes
 use cluster/models/attributes: AttributeDampened, ScoreDuringReform, ScoreFenced, ScoreNotified,
   ScoreNotifiedWithoutTicket, ScoreRestart
-use cluster/models/migration: MigrationReloads, MigrationReloadsAborted, MigrationMovedOn, MigrationNewAgent,
-  MigrationOfClone, MigrationOfCloneProbed, MigrationSourceLost, MigrationRedefined, MigrationRedefinedSourceLost,
+use cluster/models/migration: MigrationReloadsAborted, MigrationMovedOn, MigrationNewAgent, MigrationOfClone,
+  MigrationOfCloneProbed, MigrationSourceLost, MigrationRedefined, MigrationRedefinedSourceLost,
   MigrationRedefinedUnseen, MigrationUnseen
 
 /// A peer's request is repeated on the next ring, and reaches the next incarnation.
@@ -67,14 +67,14 @@ mutant AbortDropsNotifications of Controller on ScoreNotified {
 
 /// An urgent transition without any action replaces the aborted one, and its notifications are lost.
 mutant UrgencyDropsNotifications of Controller on ScoreNotifiedWithoutTicket {
-  change `when not urgent or awaitingNodes or` to `when true or`
+  change `if input.urgent and not input.startingUp` to `if false and not input.startingUp`
   caught by toldOfStart
 }
 
 /// The target's history is trusted, although the guest has arrived there and the history shows it as stopped.
 mutant MigrationTargetTrusted of Controller on MigrationSourceLost {
   change `doubted := doubts` to `doubted := {}`
-  caught by once
+  caught by nothingRefused
 }
 
 /// Only known migrations are in doubt, but the source alone had begun this one when the ring broke.
@@ -85,19 +85,19 @@ mutant OnlyKnownMigrationsDoubted of Controller on MigrationUnseen {
 
 /// Every resource that allows it is migrated, although it runs with an agent that the CIB no longer has.
 mutant MigratesWithOldAgent of Controller on MigrationNewAgent {
-  change `withSafeMigrations(asLastReported(given, away))` to `asLastReported(given, away)`
+  change `cib := withSafeMigrations(cib)` to ``
   caught by changeApplied
 }
 
 /// The target has no record of the parameters with which the guest arrives, and stops it with those of the changed CIB.
 mutant MigrationTargetUnprepared of Controller on MigrationRedefined {
-  change `steps := withTargetsPrepared(steps, transition.work)` to ``
+  change `steps := withTargetsPrepared(steps, work)` to ``
   caught by once
 }
 
 /// The target stops the guest before the source is fenced, and so drops its record before the guest arrives.
 mutant MigrationTargetStoppedEarly of Controller on MigrationRedefinedSourceLost {
-  change `steps := withTargetsStoppedLast(steps, transition.work, doubted)` to ``
+  change `steps := withTargetsStoppedLast(steps, work, doubted)` to ``
   caught by once
 }
 
@@ -115,9 +115,7 @@ mutant AbortLeavesMigrationDangling of Controller on MigrationMovedOn {
 
 /// The target of a partial migration is probed again like any other node.
 mutant ProbesMigrationTarget of Controller on MigrationOfClone {
-  change `withReprobes(steps, transition.work, doubted)` to `withReprobes(steps,
-    transition.work with { resources: [r with { assignedNode: None }
-    for r in transition.work.resources] }, doubted)`
+  change `and not isArriving(work, h, probe)` to ``
   caught by undisturbed
 }
 
@@ -127,14 +125,8 @@ mutant WaitsForCancelledMonitor of Controller on MigrationOfCloneProbed {
   caught by recovers
 }
 
-/// The end of a migration with a reload due aborts the transition, although a dependent resource has yet to migrate.
-mutant ReloadAbortsMigrations of Controller on MigrationReloads {
-  change `if ringProtocol >= reloadFollowsProtocol {` to `if false {`
-  caught by addressMigrates
-}
-
 /// No transition follows the one that stops a migrated resource on its source.
 mutant ReloadLostAfterAbort of Controller on MigrationReloadsAborted {
-  change `endsDanglingMigration(steps, transition.work)` to `false`
+  change `endsDanglingMigration(steps, work)` to `false`
   caught by changeApplied
 }

@@ -11,15 +11,15 @@ use cluster/models/edits: TwoWriters
 use cluster/models/fragmentation: WordsInParts
 use cluster/models/fencer: FencerLevels, FencersOverlap
 use cluster/models/single-faults: ClusterCatchesUp, ClusterPart, ClusterWatched
-use cluster/models/combined-faults: FrozenProbe, DemotedProbe, StartupOrphan, PairPrimaryRestarts, PairOrphan,
-  PairFaults, PairWindow, PairRejoins, ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance,
-  ClusterShutdown, ClusterOneFencer, PairFailingNotify
-use cluster/models/ordinary-day: UnfencingInCycle, ChangedBack, CleanupOfClone, DryRuns, FailsBeforeDemotion,
-  FailsBeforeStop, FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, DemotedAfterRecovery, StartedByHand,
+use cluster/models/combined-faults: StartupOrphan, PairPrimaryRestarts, PairOrphan, PairFaults, PairWindow, PairRejoins,
+  ClusterDisabledDevice, ClusterSplitLevel, ClusterRestartsAll, PairMaintenance, ClusterShutdown, ClusterOneFencer,
+  PairFailingNotify
+use cluster/models/ordinary-day: ChangedBack, CleanupOfClone, DryRuns, FailsBeforeDemotion, FailsBeforeStop,
+  FailureChangedBack, FencedOnce, FewerInstances, PairFencedOnce, DemotedAfterRecovery, StartedByHand,
   StartedByHandAfterCleanup
 use cluster/models/remote: RemoteDiesLeaving
-use cluster/models/leases: DeadmanAtStartup, LeaseAtStartup, LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease,
-  LeaseBesideStuck, GrantAfterReboot
+use cluster/models/leases: LeaseAtStartup, LeaseFailedDemotion, LeaseUnprobed, PairRevokes, PairLease, LeaseBesideStuck,
+  GrantAfterReboot
 use cluster/models/configuration-changes: PairChanges, CleanupInFlight, ChangeInFlight, ChangeCorrects, ChangeDemotes,
   ClusterTornChange, ClusterLostDisk, PairStandby
 
@@ -123,7 +123,7 @@ mutant ExitsInMidStop of Controller on ClusterShutdown {
 
 /// A failed notification aborts the transition, and the next transition repeats it.
 mutant RepeatsFailedNotify of Controller on PairFailingNotify {
-  change `job.task != "notify"` to `true`
+  change `if job.task == "notify" { return [] }` to ``
   caught by transitionsEnd
 }
 
@@ -136,26 +136,20 @@ mutant ResultErasesChange of Controller on ChangeInFlight {
 
 /// No transition repeats the reload that a demotion has cancelled.
 mutant DemotionDropsReload of Controller on ChangeDemotes {
-  change `job.task == "demote" and historyOf` to `false and historyOf`
+  change `job.task == "demote" and no` to `false and no`
   caught by takesEffect
 }
 
 /// A promotion does not wait for the probes on other nodes.
 mutant PromotesBeforeProbes of Controller on PairPrimaryRestarts {
-  change `promotingAfterProbes(canonicalSteps(transition))` to `canonicalSteps(transition)`
-  change `if not urgent { steps := probesFirst` to `if false { steps := probesFirst`
-  caught by once
-}
-
-/// A partial transition is replaced as soon as only its fencing is in progress.
-mutant NotifiesForEver of Controller on UnfencingInCycle {
-  change `ringProtocol >= notifiesOnceProtocol` to `false`
-  caught by makesProgress
+  change `promotingAfterProbes(steps)` to `steps`
+  change `if not input.urgent { steps := probesFirst` to `if false { steps := probesFirst`
+  caught by nothingRefused
 }
 
 /// The transition after a cleanup takes a resource for stopped, and restarts its dependents before the probes have answered.
 mutant ActsBeforeProbes of Controller on CleanupOfClone {
-  change `if not urgent { steps := probesFirst` to `if false { steps := probesFirst`
+  change `if not input.urgent { steps := probesFirst` to `if false { steps := probesFirst`
   caught by noNeedlessStop
 }
 
@@ -192,22 +186,22 @@ mutant DropsFailureBeforeDemotion of Controller on FailsBeforeDemotion {
 
 /// No transition follows the one that stops a surplus instance, so the instance that replaces it stays unpromoted.
 mutant LeavesSurvivorUnpromoted of Controller on FewerInstances {
-  change `if stopsSurplusInstance(transition)` to `if false`
+  change `stopsSurplusInstance(plan.transition)` to `false`
   caught by hasPrimary
 }
 
 /// A pending operation replaces the last action, so a satellite that is lost during its last stop seems to run nothing.
 mutant PendingStopHidesResource of Controller on RemoteDiesLeaving {
+  change `withTransientValue(hostHistory(h), "shutdown", None)` to `hostHistory(h)`
   change `withPending(hostHistory(h), job, route)` to `withPending(
     withoutHistory(hostHistory(h), job.name), job, route)`
-  caught by once
+  caught by nothingRefused
 }
 
 /// A node that has rejoined during its reboot may start resources, although the reboot will count as its fencing.
 mutant StartsOnRebootingNode of Controller on PairFencedOnce {
-  change `nodesBeingRebooted(reports) {
-    cib` to `nodesBeingRebooted(reports) - members { cib`
-  caught by once
+  change `hostsAmong(input.cluster, input.rebooting)` to `hostsAmong(input.cluster, {})`
+  caught by nothingRefused
 }
 
 /// A daemon ignores the resources that its predecessor left active.
@@ -218,7 +212,8 @@ mutant ForgetsOrphans of Controller on PairOrphan {
 
 /// No transition follows the one that clears the failures of corrected parameters.
 mutant StaysBannedAfterCorrection of Controller on ChangeCorrects {
-  change `when clearings == {} else` to `when true else`
+  change `if clearings != {} {` to `if false {`
+  change `where withFailuresCleared(history, name) != history` to `where false`
   caught by takesEffect
 }
 
@@ -233,18 +228,6 @@ mutant ForgetsStartupOrphans of Controller on StartupOrphan {
   change `unprobed: keys(inherited), absences: absences, seen: seen - members)` to `unprobed: {},
     absences: absences, seen: seen - members) inherited := {}`
   caught by noOrphan
-}
-
-/// A frozen partition recovers a resource whose probe has failed.
-mutant RecoversFailedProbe of Controller on FrozenProbe {
-  change `withoutDoubtfulStarts(all, transition.work, demoting)` to `all`
-  caught by withQuorum
-}
-
-/// Under `no-quorum-policy=demote`, a partition without quorum starts a promotable instance whose probe has failed.
-mutant DemotingRecoversFailedProbe of Controller on DemotedProbe {
-  change `ringProtocol >= demotedProbeProtocol` to `false`
-  caught by withQuorum
 }
 
 /// Queued steps are not fired when a slot in the window becomes free.
@@ -355,7 +338,7 @@ mutant OneNodeTimesLease of Leases on PairLease {
 
 /// A revocation counts before the resources have stopped.
 mutant VacantAtOnce of Controller on PairRevokes {
-  change `not urgent and isVacated(transition.work, all, ticket)` to `true`
+  change `not urgent and isVacated(work, plan.graph, ticket)` to `true`
   caught by vacantMeansStopped
 }
 
@@ -376,12 +359,6 @@ mutant StopWaitsForOthers of Controller on LeaseBesideStuck {
 /// A starting cluster waits for its absent nodes before it stops the resources of a lost ticket.
 mutant StopWaitsForStartup of Controller on LeaseAtStartup {
   change `or hasLeftoverWithoutTicket()` to ``
-  caught by stopsAtOnce
-}
-
-/// A starting cluster fences a member for a lost ticket only after its absent nodes.
-mutant DeadmanWaitsForStartup of Controller on DeadmanAtStartup {
-  change `steps := fencingMembersFirst(steps, cib)` to ``
   caught by stopsAtOnce
 }
 

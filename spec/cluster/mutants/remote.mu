@@ -22,7 +22,7 @@ mutant RemoteLostIsDown of Controller on RemoteLoss {
 
 /// A transition that continues without a satellite fences it within its grace period.
 mutant RemoteFencedInGrace of Controller on RemoteUnrelated {
-  change `asLastReported(given, away)` to `given`
+  change `cib := asLastReported(cib, hostsAmong(input.cluster, input.inGracePeriod))` to ``
   caught by patient
 }
 

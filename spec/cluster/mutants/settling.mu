@@ -2,12 +2,12 @@
 
 use cluster/controller: Controller
 use cluster/models/ordinary-day: PromotedAfterProbe
-use cluster/models/settling: LocatedPromotionFails, NewAgentProbed, PromotionBacksOff, PromotionFailsOnce,
-  PromotionKeepsFailing, RefreshedAfterRestartByHand, RestartKeepsAttribute, RevokeBesideRestart
+use cluster/models/settling: BothPromotionsFail, NewAgentProbed, PromotionBacksOff, RefreshedAfterRestartByHand,
+  RestartKeepsAttribute, RevokeBesideRestart
 
 /// A revocation waits for a graph without any stop, and each further transition restarts a healthy resource.
 mutant RevocationWaitsForRestarts of Controller on RevokeBesideRestart {
-  change `not urgent and isVacated(transition.work, all, ticket)` to `not urgent and no _, s in all:
+  change `not urgent and isVacated(work, plan.graph, ticket)` to `not urgent and no _, s in plan.graph:
     s.command is RunOperation(_, _)`
   caught by comesToRest
 }
@@ -37,32 +37,14 @@ mutant RestsBeforePromotion of Controller on PromotedAfterProbe {
   caught by hasPrimary
 }
 
-/// The node whose promotion has failed takes the role back as soon as it has recovered, and fails again.
-mutant TakesRoleBackAtOnce of Controller on PromotionKeepsFailing {
-  change `ringProtocol >= keepsPromotedProtocol` to `false`
-  caught by comesToRest
-}
-
-/// A failed promotion is not repeated, although no instance has the role.
-mutant LeavesRoleVacant of Controller on PromotionFailsOnce {
-  change `startsBesidePromoted(s.command, work)` to `true`
-  caught by hasPrimary
-}
-
-/// An instance whose promotion keeps failing is restarted without a pause.
-mutant RetriesWithoutPause of Controller on PromotionBacksOff {
-  change `pause == 0` to `true`
-  caught by pauses
-}
-
 /// No transition follows the pause, so the role stays vacant until the next recheck.
 mutant PauseNeverEnds of Controller on PromotionBacksOff {
-  change `PromotionDue => partial := true` to `PromotionDue => return`
+  change `PauseOver => endPause()` to `PauseOver => return`
   caught by succeeds
 }
 
-/// Only an instance with a promotion score gets another attempt, so a role that constraints assign stays vacant.
-mutant RetriesOnlyWithScore of Controller on LocatedPromotionFails {
-  change `isOfPromotable(s.command, work)` to `false`
-  caught by hasPrimary
+/// Two nodes whose promotions fail pass the role back and forth without a pause.
+mutant BestNodesAlternate of Controller on BothPromotionsFail {
+  change `noteFailedPromotion(from, job.name)` to ``
+  caught by pauses
 }

@@ -1,8 +1,7 @@
 /// Faults in the agreement on the time, and in shutdown locks.
 
 use cluster/controller: Controller
-use cluster/models/time: BanExpires, BanExpiresUnderFaults, ExpiryDuringFencing, FailureExpires, LockExpires, LockHolds,
-  WrongClockJoins
+use cluster/models/time: BanExpires, BanExpiresUnderFaults, ExpiryDuringFencing, LockExpires, LockHolds, WrongClockJoins
 
 /// A new cluster evaluates its rules as of 1970 until the first reading arrives.
 mutant SchedulesBeforeReading of Controller on BanExpires {
@@ -44,12 +43,6 @@ mutant LockNeverExpires of Controller on LockExpires {
 mutant UnlocksSilently of Controller on LockExpires {
   change `abortTransition("a shutdown lock has ended")` to ``
   caught by runsUnlessLocked
-}
-
-/// A failure outlasts its `failure-timeout` until the next periodic tick.
-mutant ExpiresOnlyAtTick of Controller on FailureExpires {
-  change `nextExpiryIn(transition.work)` to `None`
-  caught by expires
 }
 
 /// The failure of a stop expires while its node is being fenced, which withdraws the fencing.

@@ -62,6 +62,6 @@ mutant GrantSurvivesReboot of SiteCluster on SitesReboot {
 
 /// The cluster reports the stop when it has scheduled it.
 mutant ReportsStopEarly of Controller on SitesController {
-  change `isVacated(transition.work, all, ticket)` to `true`
+  change `isVacated(work, plan.graph, ticket)` to `true`
   caught by once
 }

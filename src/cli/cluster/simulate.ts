@@ -15,6 +15,7 @@ import type { ClusterOptions } from './cluster.ts'
 interface SimulateOptions extends Partial<ClusterOptions> {
   readonly runs?: number
   readonly mutant?: string
+  readonly faultyScheduler?: boolean
   readonly steer?: boolean
   readonly variant?: string
   readonly logs?: boolean
@@ -45,12 +46,23 @@ async function simulate(options: SimulateOptions): Promise<number> {
   const variant = variantOf(options)
   compileBriefly()
   const [setup, spec] = [await setupOf(options), await specOf(options)]
-  const campaign = { seed, runs, steered, variant, predict, duration: 1000 * duration, setup, spec }
+  const campaign = {
+    seed,
+    runs,
+    steered,
+    variant,
+    predict,
+    duration: 1000 * duration,
+    setup,
+    spec,
+    proposals: options.faultyScheduler,
+  }
   const result = await simulateClusters(campaign)
   const { found } = result
   const flags = (['config', 'cib', 'duration', 'mutant'] as const).filter(flag => options[flag] !== undefined)
   const command = [
     'muster simulate cluster',
+    ...(options.faultyScheduler ? ['--faulty-scheduler'] : []),
     ...flags.map(flag => `--${flag} ${shellWord(String(options[flag]))}`),
   ].join(' ')
   const lines = options.json

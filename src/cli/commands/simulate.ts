@@ -45,6 +45,7 @@ const cluster = new Verb(
   .option('--duration <seconds>', 'the time in which faults begin (default: 60)', wholeNumber)
   .option('--steer', 'also run variants of the schedules that reach new branches of the specs')
   .option('--variant <numbers>', 'run this variant of the seed, as a steered search prints it')
+  .option('--faulty-scheduler', 'also propose arbitrary starts and promotions, which the gate has to contain')
   .option('--logs', 'print the logs of the last run')
   .option('--mutant <name>', 'run with this named mutant of the shipped specs')
   .option(...json)

@@ -36,6 +36,7 @@ import { operatorRequests } from './operator/service.ts'
 import { dispatching } from './remote/dispatch.ts'
 import { type ClusterRequest, createRequests, type Requests, type RequestsOptions } from './requests.ts'
 import { revisionLog } from './revisions.ts'
+import { safeguards } from './safeguards.ts'
 import { sbdNodes } from './sbd-nodes.ts'
 import { siteRequests } from './site-requests.ts'
 import { storageChecks } from './storage.ts'
@@ -110,6 +111,7 @@ export function createResources(options: ResourcesOptions): Resources {
   const operator = operatorRequests(options, context, requests)
   const attributes = attributeRequests(options, context)
   const actions = actionCounts(context)
+  const guards = safeguards(context)
   const sbd = sbdNodes(options.folder, context, {
     setOwn: attributes.setOwn,
     members: () => machineState(node, state(), 'Attributes')?.holders ?? [],
@@ -162,6 +164,7 @@ export function createResources(options: ResourcesOptions): Resources {
       fencing(context, sbd.agreed),
       manual,
       actions,
+      guards,
       timeZoneLog(controller, log),
       versionLog(context),
       introductionLog(node, state, log),
@@ -176,6 +179,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ]),
     requests: options.withTools?.(handlers, requests, options, context) ?? handlers,
     ask: requests.ask,
+    metrics: guards.metrics,
     shutdown: hurried => {
       if (released) return undefined
       log('leaving', 'shutting down after the resources have stopped; a second SIGTERM exits at once')

@@ -33,6 +33,7 @@ import { quorumNotes } from './quorum-notes.ts'
 import { abridgedList } from './remote/dispatch.ts'
 import { awaitedSatellites, satelliteNotes } from './remote/nodes.ts'
 import { conflictText } from './revisions.ts'
+import { safeguardNotes } from './safeguards.ts'
 import { lockNotes } from './shutdown-locks.ts'
 import { inStandbyOnFail, type ResourceStatus, resourceStatuses } from './status-resources.ts'
 import { fullDiskNotes } from './storage.ts'
@@ -151,6 +152,7 @@ export function resourcesStatus(node: Node, state: NodeState): ResourcesStatus |
             ? []
             : `${name} has rejoined while it is being fenced. The fence device may still reset it`,
         ),
+      ...safeguardNotes(controller),
       ...namingNotes(node, state),
       ...fullDiskNotes(node, state),
       ...unsupportedNotes(replica.cluster),

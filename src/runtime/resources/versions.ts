@@ -1,9 +1,12 @@
-import { type Incompatible, protocolVersion } from '../../../gen/cluster/versions.ts'
+import { generation, type Incompatible, oldestProtocol, protocolVersion } from '../../../gen/cluster/versions.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 import { machineState } from './machines.ts'
+
+/** The release whose protocol is `oldestProtocol`. */
+const previousRelease = '0.4.2'
 
 /** One sentence for each member whose controller cannot work with this one. */
 export function versionNotes(node: Node, state: NodeState): string[] {
@@ -29,8 +32,10 @@ export function versionLog({ cluster, log }: ResourceContext): Listener {
 }
 
 function incompatibility(name: string, version: number | null): string {
+  const isRemediable = version !== null && version >= generation && version < oldestProtocol
   return (
     `${name} runs an incompatible release (controller protocol ${version ?? '1 or 2'}; this node has ${protocolVersion}). ` +
-    'Nothing is started, stopped or fenced while both are members'
+    'Nothing is started, stopped or fenced while both are members' +
+    (isRemediable ? `. Stop it, or upgrade it to ${previousRelease} first` : '')
   )
 }

@@ -6,7 +6,7 @@ import { optionsOf } from '../../../gen/policy/unpack/options.ts'
 import { quorumInfo } from '../../runtime/groups/quorum-info.ts'
 import { entryIn } from '../../runtime/resources/cluster.ts'
 import { machineState } from '../../runtime/resources/machines.ts'
-import { resourcesStatus } from '../../runtime/resources/status.ts'
+import { isIdle } from '../../runtime/resources/status.ts'
 import type { MemberStatus } from '../../runtime/tickets/member.ts'
 import type { TicketStatus } from '../../runtime/tickets/ticket.ts'
 import { decrypted } from '../../trace/encrypted.ts'
@@ -63,8 +63,8 @@ export function isQuorate(machine: Machine): boolean {
 
 /** Whether the node has no transition in progress. */
 export function isSettled(machine: Machine): boolean {
-  const host = machine.processes.get('node')?.host
-  return host !== undefined && resourcesStatus(host.node, host.state())?.settled === true
+  const controller = controllerAt(machine)
+  return controller !== undefined && isIdle(controller)
 }
 
 /** Whether the scheduler has the current value of each public attribute of this node, and of no private one. */

@@ -1,4 +1,5 @@
 import type { Cluster } from '../../../gen/cluster/messages.ts'
+import { oldestProtocol } from '../../../gen/cluster/versions.ts'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
 import type { BoothConf } from '../../formats/booth/booth-conf.ts'
@@ -175,15 +176,19 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const stack = isParent
     ? { name: 'CorosyncWhole', machines: controllerParentMachines.map(spec) }
     : { name: 'CorosyncController', machines: controllerMachines.map(spec) }
+  const isOlder = (): boolean => world.clock.now() < (world.setup.upgrades?.get(machine.name) ?? 0)
   const nodeFor = (conf: CorosyncConf): Node =>
     nodeOrThrow(
       configureNode(stack, machine.nodeid, {
         ...(isParent && { Parent: parentConfigOf(world) }),
         ...machineConfigs(conf),
+        ...(isOlder() && { Replicator: { ...machineConfigs(conf).Replicator, protocol: oldestProtocol } }),
         // The limits are low so that small CIBs reach them. With booth the window is not lowered: a stuck agent must not delay a ticket.
         ControllerWords: { largestPart: 2000 },
         Controller: {
           initial: withSeededKey(conf === site.conf ? first : compiled(conf), keys),
+          comparesPlans: true,
+          takesProposals: world.setup.proposals === true,
           ...(!world.setup.booth && { window: 3 }),
         },
         Nodelist: nodelistConfig(conf, { id: machine.nodeid, name: machine.name }),

@@ -10,6 +10,7 @@ import {
   drbdResource,
   firstSatellite,
   memberResource,
+  namesIn,
   replica,
   type SatellitesSetup,
   type Setup,
@@ -89,6 +90,7 @@ export function drawSetup(r: Random): Setup {
   // A floating member needs a lease that outlasts its move. In a long lease, the drift of clocks adds up.
   const expire = floating ? 20 : brief && registry.chance(0.3) ? 40 : 10
   const conf = geo ? readBoothConf(boothConf({ expire, brief, handler, manual }), 'booth.conf').conf : undefined
+  const upgrades = changing ? undefined : drawUpgrades(r.fork(40), sites)
   const features = Object.entries({
     'ordinary day': ordinaryDay,
     floating,
@@ -101,6 +103,7 @@ export function drawSetup(r: Random): Setup {
     replicated,
     satellites,
     'changing nodes': changing,
+    'mixed protocols': upgrades,
   }).flatMap(([name, on]) => (on ? [name] : []))
   const summary = [...sites.map(one => one.summary), ...(features.length > 0 ? [features.join(', ')] : [])].join('; ')
   return {
@@ -109,8 +112,19 @@ export function drawSetup(r: Random): Setup {
     ordinaryDay,
     ...(satellites && { satellites }),
     ...(changing && { spares }),
+    ...(upgrades && { upgrades }),
     ...(conf && { booth: { conf, dependents, lossPolicy, floating, tls, bids, manual, replicated } }),
   }
+}
+
+/** The previous protocol has known faults with unfencing and fabric devices, so clusters that have those do not draw it. */
+function drawUpgrades(r: Random, sites: readonly SiteSetup[]): Setup['upgrades'] {
+  const isolates = sites.some(
+    ({ cib, switches }) => cib.includes('unfencing') || [...switches.values()].some(one => one.path),
+  )
+  if (isolates || !r.chance(0.15)) return undefined
+  const older = sites.map(namesIn).flatMap(names => [r.pick(names), ...names.filter(() => r.chance(0.3))])
+  return new Map(older.map(name => [name, r.pick([5000, 30_000, Number.POSITIVE_INFINITY])]))
 }
 
 /** The limits of the parents are low, so that a few satellites reach them. */

@@ -1,4 +1,4 @@
-import type { Execute } from '../../../gen/cluster/messages.ts'
+import type { ActivationRefused } from '../../../gen/cluster/gate.ts'
 import type { ActiveOnceState, Role } from '../../../gen/cluster/properties.ts'
 import type { WriteTicket } from '../../../gen/ticket/messages.ts'
 import type { Named } from '../../core/machine.ts'
@@ -23,6 +23,7 @@ export const monitors = [
   'QuorumOfItsRing',
   'NoNeedlessDisruption',
   'DryRunHolds',
+  'SoundPlans',
 ]
 
 /** Reports the ground truth and the daemons' signals to the `monitors`. */
@@ -140,7 +141,8 @@ function checkOpposites(world: World, machine: Machine, resource: string, promot
 }
 
 function signalText(signal: object): string {
-  const { job } = signal as Partial<Execute>
+  const { job, refusal } = signal as Partial<ActivationRefused>
+  if (job && refusal) return `that the gate has refused ${job.task} of ${job.name}: ${refusal.kind}`
   return job ? `${job.task} of ${job.name}` : JSON.stringify(signal)
 }
 

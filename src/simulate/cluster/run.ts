@@ -1,3 +1,4 @@
+import { Memo } from '../../core/memo.ts'
 import { watchAssumptions } from './assumptions.ts'
 import { watchBeliefs } from './beliefs.ts'
 import type { CibFacts } from './cib.ts'
@@ -10,6 +11,7 @@ import { inject, whenDue } from './inject.ts'
 import { runLifeCycle } from './life-cycle.ts'
 import { createOperator } from './operator.ts'
 import { createOracle } from './oracle.ts'
+import { proposeActions } from './proposals.ts'
 import { runQuorumDevice } from './quorum-device.ts'
 import { hasRecovered } from './recovery.ts'
 import { checkRestartHolds } from './replication.ts'
@@ -49,8 +51,12 @@ export interface Run {
 const tick = 500
 /** The time allowed for recovery. The longest monitor interval and the longest timeout of a faulty agent are added to it. */
 const recoveryTime = 180_000
+/** A cluster that gets arbitrary proposals never comes to rest. It runs for this long instead. */
+const proposalTime = 20_000
 const satelliteTime = 90_000
 const maxStepsPerTick = 500_000
+/** All members schedule the same CIB, so they share the result. */
+const transitions = new Memo(8)
 
 /** Injects the faults and awaits recovery. If faults without a duration remain, it repairs them and awaits recovery again. */
 export async function runSchedule(
@@ -74,6 +80,7 @@ export async function runSchedule(
   const supervise = supervisor(world, spec)
   const devices = world.sites.flatMap(site => [runQuorumDevice(world, site), runDrbd(world, site)])
   runSbd(world)
+  if (setup.proposals) proposeActions(world)
   const canFence = watchAnnouncements(world)
   const repairs: (() => void)[] = []
   let steps = 0
@@ -91,6 +98,7 @@ export async function runSchedule(
   }
   async function recover(): Promise<void> {
     await runFor(Math.max(...setup.sites.map(membershipTime)))
+    if (setup.proposals) return runFor(proposalTime)
     let left = recoveryTime + Math.max(...facts.map(one => one.longestInterval))
     const agentTimeouts = [...world.machines, ...world.satellites].flatMap(one =>
       [...one.agents].filter(agent => agent.faultyResource).map(agent => agent.timeout),
@@ -152,7 +160,7 @@ function advance(world: World, until: number): Promise<number> {
     function next(): void {
       const before = steps
       try {
-        world.clock.run(until, counted)
+        transitions.during(() => world.clock.run(until, counted))
       } catch (error) {
         crashed(world, error)
       }

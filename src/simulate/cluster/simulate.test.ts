@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { random } from '../../core/random.ts'
-import { type CorosyncConf, readCorosyncConf } from '../../formats/corosync-conf.ts'
 import { replaceFile } from '../../runtime/host/files.ts'
 import { createDisk } from './disk.ts'
 import { type Run, runSchedule } from './run.ts'
@@ -18,27 +17,9 @@ import {
 import type { Setup } from './setup.ts'
 import { counterexample, drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
+import { pair } from './testing/pair.ts'
 
 const spec = await shippedSpec()
-
-function pair({ fencing = true, hosts = 'a1 a2', wired = true } = {}): Setup {
-  const nodes = [1, 2].map(n => `node {\nname: a${n}\nnodeid: ${n}\nring0_addr: 10.0.0.${n}\n}\n`).join('')
-  const text = `totem {\nversion: 2\nseqno_unchanged_const: 3\n}\nnodelist {\n${nodes}}\nquorum {\ntwo_node: 1\n}\n`
-  const conf = readCorosyncConf(text, 'corosync.conf', 'Muster').conf as CorosyncConf
-  const cib = `<cib><configuration>
-    <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="${fencing}"/></cluster_property_set></crm_config>
-    <resources>
-      <primitive id="power" class="stonith" type="fence_test"><instance_attributes id="p">
-        <nvpair id="h" name="pcmk_host_list" value="${hosts}"/><nvpair id="i" name="ip" value="pdu"/>
-      </instance_attributes></primitive>
-      <primitive id="web" class="systemd" type="nginx"/>
-      <primitive id="address" class="ocf" provider="test" type="Address"><operations><op id="m" name="monitor" interval="10"/></operations></primitive>
-    </resources>
-    <constraints><rsc_location id="l" rsc="web" node="a2" score="10"/></constraints>
-  </configuration></cib>`
-  const useless = { plugs: new Map([['a2', 'a2']]), supplies: [], lists: true }
-  return { sites: [{ conf, cib, switches: new Map(wired ? [] : [['pdu', useless]]) }], summary: 'a pair' }
-}
 
 async function play(setup: Setup, ...faults: Fault[]): Promise<Run & { readonly log: string }> {
   const lines: string[] = []

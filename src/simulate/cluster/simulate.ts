@@ -10,7 +10,7 @@
  *
  * Read the files in this order:
  * 1. The data of a run: `setup`, `schedule`, `world`, `cib`.
- * 2. The main loop: this file, `run`, `inject`, `operator`, `life-cycle`, `foreign-state`.
+ * 2. The main loop: this file, `run`, `inject`, `operator`, `life-cycle`, `foreign-state`, `proposals`.
  * 3. The daemons: `spec`, `daemons`, `ring-options`, `satellites`, `replication`.
  * 4. Their environment: `system`, `disk`, `connections`, `agents`, `resource-agent`, `fence-agent`, `quorum-device`, `sbd`, `drbd`.
  * 5. Safety checks: `daemon-state`, `oracle`, `assumptions`, `rules`, `beliefs`, `marks`, `satellite-clients`.
@@ -45,6 +45,8 @@ export interface Campaign {
   readonly runs: number
   /** Coverage steers the search, so that about half of the runs are variants of earlier ones. */
   readonly steered?: boolean | undefined
+  /** See `Setup.proposals`. */
+  readonly proposals?: boolean | undefined
   /** Runs this variant of each seed. */
   readonly variant?: readonly number[] | undefined
   /** The period in which faults begin, in simulated milliseconds. */
@@ -84,12 +86,15 @@ export interface Counterexample {
 }
 
 export function drawTrial(
-  campaign: Pick<Campaign, 'spec' | 'predict' | 'setup' | 'duration'>,
+  campaign: Pick<Campaign, 'spec' | 'predict' | 'setup' | 'duration' | 'proposals'>,
   seed: number,
   variant: readonly number[] = [],
 ): Scheduled {
   const r = random(seed)
-  const { spec, predict, setup = drawSetup(r.fork(1)), duration = 60_000 } = campaign
+  const { spec, setup: plain = drawSetup(r.fork(1)), duration = 60_000, proposals } = campaign
+  // The previous protocol has no gate.
+  const setup = proposals ? { ...plain, proposals, upgrades: new Map() } : plain
+  const predict = proposals ? undefined : campaign.predict
   const facts = setup.sites.map(factsOf)
   const faults = drawSchedule(r.fork(2), setup, facts, duration)
   return variant.reduce<Scheduled>(variantOf, { spec, predict, setup, facts, seed, faults })

@@ -290,7 +290,11 @@ export function report(world: World, machine: Machine, signal: object): void {
   for (const one of world.observers) one.report?.(machine, signal)
 }
 
+/** What still holds if the scheduler proposes arbitrary actions. */
+const gateProperties = ['once', 'oppositesApart', 'withQuorum', 'crash', 'livelock']
+
 export function violate(world: World, property: string, text: string): void {
+  if (world.setup.proposals && !gateProperties.includes(property)) return
   world.violation ??= { property, at: Math.round(world.clock.now()), text }
 }
 

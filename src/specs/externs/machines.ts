@@ -1,6 +1,7 @@
+import { createHash } from 'node:crypto'
 import type { AnyMachine } from '../../core/machine.ts'
 import type { Shape } from '../../core/shape.ts'
-import { List, type Value } from '../../core/value.ts'
+import { key, List, type Value } from '../../core/value.ts'
 import { keysFirst, keysInPlace } from '../../trace/keys.ts'
 import { provideCibDeltas } from './cib-delta.ts'
 import { packedText, unpackText } from './packed.ts'
@@ -12,10 +13,11 @@ const carriers: Readonly<Record<string, readonly [module: string, signal: string
   ControllerWords: ['cluster-nodes', 'Announce'],
 }
 
-/** Provides the extern functions that a machine needs: the codec of its messages, or the replicator's CIB deltas. */
+/** Provides the extern functions that a machine needs: the codec of its messages, the replicator's CIB deltas, or the digest of a plan. */
 export function provideExterns({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>): void {
   const cluster = hears.find(one => one.name === 'FirstCib')?.fields[0]?.shape
   if (name === 'Replicator' && cluster) provideCibDeltas(cluster)
+  if (name === 'Controller') provideShipped({ 'cluster/controller/plan-digests.digestOfPlan': digestOfPlan })
   const [module, signal] = carriers[name] ?? []
   const messageShape: Shape | undefined = hears.find(one => one.name === signal)?.fields[0]?.shape
   if (!messageShape) return
@@ -29,4 +31,8 @@ export function provideExterns({ name, hears }: Pick<AnyMachine, 'name' | 'hears
     [`${module}.cut`]: (body: string, from: number, upTo: number) => body.slice(from, upTo),
     [`${module}.joined`]: (parts: List<string>) => parts.items.join(''),
   })
+}
+
+function digestOfPlan(steps: Value): string {
+  return createHash('sha256').update(key(steps)).digest('base64url').slice(0, 22)
 }

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto'
 import type { Cib, NodeEntry } from '../../../../gen/policy/cib.ts'
+import { predictTransition } from '../../../../gen/survival/dry-run.ts'
 import { applyEvent, type Event, isolatedView, type Site_ } from '../../../../gen/survival/faults.ts'
 import {
   disturbances,
@@ -10,15 +11,7 @@ import {
   type Violation,
   violationsIn,
 } from '../../../../gen/survival/properties.ts'
-import {
-  causesTransition,
-  executePlan,
-  firstPartOf,
-  maxTransitions,
-  type Plan,
-  planOf,
-  type Round,
-} from '../../../../gen/survival/reaction.ts'
+import { executePlan, maxTransitions, type Plan, planOf, type Round } from '../../../../gen/survival/reaction.ts'
 import type { Situation } from '../../../../gen/survival/situation.ts'
 import { List, rec, setOf } from '../../../core/value.ts'
 
@@ -71,7 +64,7 @@ export class Reactor {
     return this.#run(from, false)
   }
 
-  /** The same in the steps of Muster's controller, and only for as long as that continues by itself. */
+  /** The same with the plans of Muster's controller, and only for as long as that continues by itself. */
   react(from: Situation): Scene {
     return this.#run(from, true)
   }
@@ -86,17 +79,17 @@ export class Reactor {
     const rounds: Round[] = []
     for (let at = from; ; ) {
       const key = keyOf(at.cib)
-      const plan = this.plan(at.cib, key)
+      const predicted = asController ? predictTransition(at, this.#site.fencer) : undefined
+      const plan = predicted?.plan ?? this.plan(at.cib, key)
       const cycle = rounds.length < maxTransitions(at.cib) ? keys.indexOf(key) : rounds.length - 2
       if (plan.steps.size === 0 || cycle >= 0) {
         const finish = plan.steps.size === 0 ? rests : finishOf(rounds.slice(cycle))
         return rec({ at, survey: plan.survey, finish, done: actionsOf(rounds) })
       }
-      const round = executePlan(at, asController ? firstPartOf(plan, at.cib) : plan, this.#site.fencer)
+      const round = predicted?.result ?? executePlan(at, plan, this.#site.fencer)
       keys.push(key)
       rounds.push(round)
-      if (asController && !causesTransition(at.cib, round))
-        return rec({ ...this.rest(round.at), done: actionsOf(rounds) })
+      if (predicted?.continues === false) return rec({ ...this.rest(round.at), done: actionsOf(rounds) })
       at = round.at
     }
   }

@@ -1,0 +1,372 @@
+// Written by `npm run gen` from spec/cluster/gate.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import {
+  alter,
+  among,
+  append,
+  emptySet,
+  first,
+  get,
+  given,
+  has,
+  keysOf,
+  only,
+  pairs,
+  size,
+  union,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { type Limits, isBannedFrom, isProbedOn, limitsOf } from '../cluster/gate/limits.ts'
+import {
+  type GateMemory,
+  GateMemoryShape,
+  type Slot,
+  holdersOf,
+  isUnaccountedFor,
+  pendingMigrationTarget,
+} from '../cluster/gate/memory.ts'
+import { type Cluster, ClusterShape } from '../cluster/messages.ts'
+import { migratable } from '../cluster/migration.ts'
+import {
+  type Job,
+  JobShape,
+  historyOf,
+  isActionEntry,
+  isConfigured,
+  isMonitorEntry,
+  lastAction,
+  nodeHistoryOf,
+  showsFailure,
+} from '../cluster/outcomes.ts'
+import { isOnline } from '../cluster/peers.ts'
+import { dependents } from '../cluster/ticket-loss.ts'
+import type { Outcome, Ticket } from '../policy/cib.ts'
+import type { Opposites } from '../policy/constraints/unowned.ts'
+import { promoted, started, stopped } from '../policy/state.ts'
+import { isSatellite } from '../policy/unpack/nodes.ts'
+
+/**
+ * The gate that every start, promotion and migration passes before its agent is called.
+ *
+ * It sees the histories, the membership, the tickets and the configuration, and never the transition graph. The first guarantee of
+ * `cluster/properties` therefore does not depend on which starts and promotions the scheduler proposes, nor on their order:
+ *
+ * 1. Every member records an admitted action as pending at the same point of the total order, before it begins.
+ * 2. From then on its node counts as a holder of the role, until a successful result or its fencing shows otherwise. So does a node
+ * of which nothing is known.
+ * 3. An action is admitted only while there are fewer other holders than the configuration allows.
+ *
+ * The gate cannot make a stop or a fencing happen. That a site gives up a lost ticket in time still depends on `cluster/planner`.
+ *
+ * `gate/limits` reads the configuration, and `gate/memory` has the few facts that histories lose. cluster/models/gate proposes arbitrary
+ * actions, and cluster/mutants/gate leaves out each clause.
+ */
+
+const file = 'spec/cluster/gate.mu'
+const { int, itemAt, max, valueAt } = partialOps(file)
+
+/**
+ * What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
+ * period, and have stopped everything that the configuration bans from them. (spec/cluster/gate.mu:30)
+ */
+export type GateView = Rec & {
+  readonly cluster: Cluster
+  readonly rebooting: SortedSet<NodeId>
+  readonly excused: SortedSet<NodeId>
+  readonly memory: GateMemory
+}
+
+/** spec/cluster/gate.mu:32 */
+export type Refusal =
+  | Rec & { readonly kind: 'NotConfigured' }
+  | Rec & { readonly kind: 'NotMigratable' }
+  | Rec & { readonly kind: 'NoMigrationToComplete' }
+  | Rec & { readonly kind: 'NodeUnavailable' }
+  | Rec & { readonly kind: 'ActionPending' }
+  | Rec & { readonly kind: 'WrongRole' }
+  | Rec & { readonly kind: 'WithoutQuorum' }
+  | Rec & { readonly kind: 'WithoutTicket'; readonly ticket: string }
+  | Rec & { readonly kind: 'TicketIsGranted'; readonly ticket: string }
+  | Rec & { readonly kind: 'OppositeMayBeActive'; readonly resource: string }
+  | Rec & { readonly kind: 'MayBeActiveOn'; readonly nodes: SortedSet<NodeId> }
+
+/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:46) */
+export type ActivationRefused = Rec & {
+  readonly kind: 'ActivationRefused'
+  readonly node: NodeId
+  readonly job: Job
+  readonly refusal: Refusal
+}
+
+export const GateViewShape: RecordShape = {
+  kind: 'record',
+  name: 'GateView',
+  tag: false,
+  fields: [
+    { name: 'cluster', shape: ClusterShape },
+    { name: 'rebooting', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'excused', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'memory', shape: GateMemoryShape },
+  ],
+}
+
+export const RefusalShape: EnumShape = {
+  kind: 'enum',
+  name: 'Refusal',
+  cases: [
+    { name: 'NotConfigured', fields: [] },
+    { name: 'NotMigratable', fields: [] },
+    { name: 'NoMigrationToComplete', fields: [] },
+    { name: 'NodeUnavailable', fields: [] },
+    { name: 'ActionPending', fields: [] },
+    { name: 'WrongRole', fields: [] },
+    { name: 'WithoutQuorum', fields: [] },
+    { name: 'WithoutTicket', fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
+    { name: 'TicketIsGranted', fields: [{ name: 'ticket', shape: { kind: 'text' } }] },
+    { name: 'OppositeMayBeActive', fields: [{ name: 'resource', shape: { kind: 'text' } }] },
+    { name: 'MayBeActiveOn', fields: [{ name: 'nodes', shape: { kind: 'set', of: { kind: 'node' } } }] },
+  ],
+}
+
+export const ActivationRefusedShape: RecordShape = {
+  kind: 'record',
+  name: 'ActivationRefused',
+  tag: true,
+  fields: [
+    { name: 'node', shape: { kind: 'node' } },
+    { name: 'job', shape: JobShape },
+    { name: 'refusal', shape: RefusalShape },
+  ],
+}
+
+const Slot$ = maker<Slot>('node', 'number')
+const NoMigrationToComplete$ = maker<Refusal>('kind')
+const NotConfigured$ = maker<Refusal>('kind')
+const NotMigratable$ = maker<Refusal>('kind')
+const NodeUnavailable$ = maker<Refusal>('kind')
+const ActionPending$ = maker<Refusal>('kind')
+const WrongRole$ = maker<Refusal>('kind')
+const WithoutTicket$ = maker<Refusal>('kind', 'ticket')
+const TicketIsGranted$ = maker<Refusal>('kind', 'ticket')
+const WithoutQuorum$ = maker<Refusal>('kind')
+const OppositeMayBeActive$ = maker<Refusal>('kind', 'resource')
+const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
+
+/** spec/cluster/gate.mu:48 */
+export function isActivation(job: Job): boolean {
+  return among<string>(job.task, 'start', 'promote', 'migrate_to', 'migrate_from')
+}
+
+/**
+ * Why `node` must not run an activation. `target` is where the resource would become active, which is `node` except for `migrate_to`.
+ * (spec/cluster/gate.mu:51)
+ */
+export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId): Refusal | null {
+  const cib = view.cluster.cib
+  const here = Slot$({ node, number: job.number })
+  if (job.task === 'migrate_from') {
+    return isArrivingAt(view, job, node) ? null : NoMigrationToComplete$({ kind: 'NoMigrationToComplete' })
+  }
+  if (!isConfigured(job, cib)) {
+    return NotConfigured$({ kind: 'NotConfigured' })
+  }
+  const limits = limitsOf(cib, job.name)
+  const role: number = job.task === 'promote' ? promoted : started
+  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '61:42') === 0) {
+    return NotConfigured$({ kind: 'NotConfigured' })
+  }
+  if (job.task === 'migrate_to' && (!has(migratable(cib), job.name) || size(limits.tickets) !== 0)) {
+    return NotMigratable$({ kind: 'NotMigratable' })
+  }
+  if (!isAvailable(view, limits, target)) {
+    return NodeUnavailable$({ kind: 'NodeUnavailable' })
+  }
+  if (entriesAt(view, job, here).items.some(o => isActionEntry(o) && o.status === -1)) {
+    return ActionPending$({ kind: 'ActionPending' })
+  }
+  const present = highestRoleAt(view, limits, job, here)
+  if (present > role || present === stopped && job.task !== 'start') {
+    return WrongRole$({ kind: 'WrongRole' })
+  }
+  for (const t of limits.tickets.items) {
+    if (constrains(t, role) && get(cib.tickets, t.ticket) !== false) {
+      return WithoutTicket$({ kind: 'WithoutTicket', ticket: t.ticket })
+    }
+  }
+  for (const t2 of limits.unowned.items) {
+    if (constrains(t2, role) && has(cib.tickets, t2.ticket)) {
+      return TicketIsGranted$({ kind: 'TicketIsGranted', ticket: t2.ticket })
+    }
+  }
+  const numbers = role === promoted ? limits.numbers : setOf<number | null>([job.number])
+  const recovering = limits.needsQuorum && !cib.quorate
+  const held = holdersOf(view.memory, job.name, role, numbers)
+  if (recovering && (role > limits.recoverable || size(held) === 0)) {
+    return WithoutQuorum$({ kind: 'WithoutQuorum' })
+  }
+  if (recovering && has(view.memory.newcomers, target) && !held.items.some(s => s.node === target)) {
+    return WithoutQuorum$({ kind: 'WithoutQuorum' })
+  }
+  if (!limits.isCounted) {
+    return null
+  }
+  const nodes = setOf<NodeId>(
+    pairs(view.cluster.hosts).filter(
+      ([n, h]) => isOnline(itemAt(cib.nodes, h, '95:65')) || limits.fencing && !recovering
+    ).map(([n, h]) => n),
+  )
+  const name2 = first(activeOpposites(view, limits, job, role, nodes))
+  if (name2 !== null) {
+    return OppositeMayBeActive$({ kind: 'OppositeMayBeActive', resource: name2 })
+  } else {}
+  if (valueAt(limits.most, role, '99:6') >= int(size(view.cluster.hosts) * size(numbers), '99:27')) {
+    return null
+  }
+  const others = without(
+    possibleHolders(view, limits, job, role, nodes, numbers),
+    setOf<Slot>([here, alter(here, { node: target })]),
+  )
+  const rivals = only(
+    others,
+    s2 => !others.items.some(t3 => t3.number === s2.number && isMigratingTo(view, job, s2, t3.node)),
+  )
+  const most: number = recovering
+    ? Math.min(size(held), valueAt(limits.most, role, '103:49'))
+    : valueAt(limits.most, role, '103:73')
+  return size(rivals) >= most
+    ? MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>(rivals.items.map(s3 => s3.node)) })
+    : null
+}
+
+/**
+ * A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.
+ * (spec/cluster/gate.mu:108)
+ */
+export function isAvailable(view: GateView, limits: Limits, node: NodeId): boolean {
+  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '109:38'), '109:15')
+  return isOnline(entry) && !has(view.rebooting, node) && !(isSatellite(entry) && isBannedFrom(limits, entry))
+}
+
+/** spec/cluster/gate.mu:113 */
+export function constrains(t: Ticket, role: number): boolean {
+  return t.role !== promoted || role === promoted
+}
+
+/**
+ * The resources that may be active, and that need the absence of one of this resource's tickets, or the reverse.
+ * (spec/cluster/gate.mu:116)
+ */
+export function activeOpposites(
+  view: GateView,
+  limits: Limits,
+  job: Job,
+  role: number,
+  nodes: SortedSet<NodeId>,
+): SortedSet<string> {
+  let names: SortedSet<string> = emptySet<string>()
+  for (const o of limits.opposites.items.filter(one => constrains(one.waiter, role))) {
+    for (const name2 of dependents(view.cluster.cib, o.other).items) {
+      const theirs = limitsOf(view.cluster.cib, name2)
+      const least2: number = o.other.role === promoted ? promoted : started
+      if (size(possibleHolders(view, theirs, alter(job, { name: name2 }), least2, nodes, theirs.numbers)) !== 0) {
+        names = union(names, setOf<string>([name2]))
+      }
+    }
+  }
+  return names
+}
+
+/** spec/cluster/gate.mu:132 */
+export function possibleHolders(
+  view: GateView,
+  limits: Limits,
+  job: Job,
+  role: number,
+  nodes: SortedSet<NodeId>,
+  numbers: SortedSet<number | null>,
+): SortedSet<Slot> {
+  let all: SortedSet<Slot> = emptySet<Slot>()
+  for (const number2 of numbers.items) {
+    const slots = setOf<Slot>(nodes.items.map(n => Slot$({ node: n, number: number2 })))
+    all = union(all, only(slots, s => highestRoleAt(view, limits, job, s) >= role))
+  }
+  return all
+}
+
+/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:149) */
+export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): number {
+  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '150:37'), '150:14')
+  const anyRole: number = valueAt(limits.most, promoted, '151:20') > 0 ? promoted : started
+  if (isUnaccountedFor(view.cluster.cib, node) && !(has(view.excused, slot.node) && isBannedFrom(limits, node))) {
+    return anyRole
+  }
+  const history = historyOf(nodeHistoryOf(node), alter(job, { number: slot.number }))
+  const isUnknown = history.cleanedUp || size(history.outcomes) === 0
+  if (isUnknown && isOnline(node)) {
+    if (isProbedOn(limits, node) && !has(get(view.memory.erased, job.name) ?? emptySet<NodeId>(), slot.node)) {
+      return anyRole
+    }
+    if (!history.outcomes.items.some(o => o.status === -1)) {
+      return stopped
+    }
+  }
+  const mayHaveArrived = isOnline(node) && has(get(view.memory.unverified, job.name) ?? emptySet<Slot>(), slot)
+  const wasDemoted = !limits.fencesAfterStop &&
+    !node.failures.items.some(f => f.name === job.name && f.task === 'demote')
+  const roles = new List<number>(
+    history.outcomes.items.map(o2 => highestRoleAfter(o2, has(limits.ignoredFailures, o2.task), wasDemoted)),
+  )
+  return Math.min(anyRole, max(append(roles, mayHaveArrived ? started : stopped), '167:23'))
+}
+
+/**
+ * The highest role that an entry of a history allows. The exit codes are those of `cluster/outcomes`, with 2 for invalid parameters and
+ * 9 for a failed promoted instance. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
+ * (spec/cluster/gate.mu:172)
+ */
+export function highestRoleAfter(o: Outcome, ignored: boolean, wasDemoted: boolean): number {
+  const seen: number = among<number>(o.code, 8, 9, 191) ? promoted : among<number>(o.code, 0, 190) ? started : stopped
+  if (isMonitorEntry(o) && o.status === 0 && !ignored) {
+    return seen
+  }
+  if (!isActionEntry(o)) {
+    return stopped
+  }
+  const succeeded = o.status !== -1 && (ignored || !showsFailure(o))
+  const it = o.task
+  if (it === 'promote') return promoted
+  if (it === 'demote') return succeeded ? started : promoted
+  if (it === 'stop') return succeeded ? stopped : o.status !== -1 && wasDemoted ? started : promoted
+  if (it === 'monitor') return succeeded || among<number>(o.code, 2, 5) || o.status === 7 ? seen : promoted
+  return started
+}
+
+/** spec/cluster/gate.mu:187 */
+export function entriesAt(view: GateView, job: Job, slot: Slot): List<Outcome> {
+  return historyOf(
+    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '189:42'), '189:19')),
+    alter(job, { number: slot.number }),
+  ).outcomes
+}
+
+/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:194) */
+export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
+  const entries = entriesAt(view, job, source)
+  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '196:42'), '196:19').name
+  return pendingMigrationTarget(entries) === name2 ||
+    given(
+      lastAction(entries),
+      it => it !== null ? it.task === 'migrate_to' && it.target === name2 && !showsFailure(it) : false,
+    )
+}
+
+/** spec/cluster/gate.mu:204 */
+export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean {
+  return keysOf(view.cluster.hosts).items.some(
+    n => isMigratingTo(view, job, Slot$({ node: n, number: job.number }), target)
+  )
+}

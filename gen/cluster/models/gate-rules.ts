@@ -1,0 +1,568 @@
+// Written by `npm run gen` from spec/cluster/models/gate-rules.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, concat, emptySet, negate, pairs } from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedSet, maker, mapOf, same, setOf } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type GateView, type Refusal, refusalOf } from '../../cluster/gate.ts'
+import { emptyMemory, rememberDoubts, rememberOperation, rememberTransition } from '../../cluster/gate/memory.ts'
+import { type Cluster, booleanValue } from '../../cluster/messages.ts'
+import { type Route, withMigrationRoute } from '../../cluster/migration.ts'
+import {
+  frozen,
+  preferring,
+  promotable,
+  set,
+  sized,
+  ticketed,
+  value,
+  withOption,
+  withQuorumPolicy,
+  withResourceOption,
+} from '../../cluster/models/cibs.ts'
+import { migrating } from '../../cluster/models/migration.ts'
+import { numeric } from '../../cluster/models/pairwise/features.ts'
+import { withReplica } from '../../cluster/models/unowned.ts'
+import { probe } from '../../cluster/models/world.ts'
+import {
+  type Ending,
+  type Job,
+  type Own,
+  emptyHistory,
+  nodeHistoryOf,
+  withAgentResult,
+  withPendingOperation,
+} from '../../cluster/outcomes.ts'
+import { asLost, asOnline, asShutDown, withNodeHistory } from '../../cluster/peers.ts'
+import type { Constraint, NodeEntry } from '../../policy/cib.ts'
+import { infinity } from '../../policy/scores.ts'
+import type { Value } from '../../policy/values.ts'
+
+/**
+ * Examples for the clauses of `cluster/gate` that need other clusters or actions than those of cluster/models/gate. Each pairs a refusal
+ * with the nearest case that is admitted.
+ */
+
+const file = 'spec/cluster/models/gate-rules.mu'
+const { itemAt, replaceAt, valueAt } = partialOps(file)
+
+/** spec/cluster/models/gate-rules.mu:214 */
+export type AskGate = Rec & { readonly kind: 'AskGate' }
+
+export const AskGateShape: RecordShape = { kind: 'record', name: 'AskGate', tag: true, fields: [] }
+
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const GateView$ = maker<GateView>('cluster', 'rebooting', 'excused', 'memory')
+const Route$ = maker<Route>('source', 'target')
+const Places$ = maker<Constraint>('kind', '_1')
+const NotConfigured$ = maker<Refusal>('kind')
+const NotMigratable$ = maker<Refusal>('kind')
+const NoMigrationToComplete$ = maker<Refusal>('kind')
+const NodeUnavailable$ = maker<Refusal>('kind')
+const ActionPending$ = maker<Refusal>('kind')
+const WrongRole$ = maker<Refusal>('kind')
+const WithoutTicket$ = maker<Refusal>('kind', 'ticket')
+const TicketIsGranted$ = maker<Refusal>('kind', 'ticket')
+const WithoutQuorum$ = maker<Refusal>('kind')
+const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
+
+/** spec/cluster/models/gate-rules.mu:19 */
+export function jobFor(task: string): Job {
+  return task === 'monitor' ? probe : alter(probe, { task, expected: 0 })
+}
+
+/** A quorate cluster that has found `web` stopped on all nodes. (spec/cluster/models/gate-rules.mu:22) */
+export function probed(given2: Cluster): GateView {
+  const history = withAgentResult(emptyHistory, probe, Ending$({ status: 0, code: 7, at: 0, reason: '' }), true)
+  const cib = alter(given2.cib, {
+    quorate: true,
+    nodes: new List<NodeEntry>(given2.cib.nodes.items.map(n => asOnline(n, history))),
+  })
+  return GateView$({
+    cluster: alter(given2, { cib }),
+    rebooting: emptySet<NodeId>(),
+    excused: emptySet<NodeId>(),
+    memory: emptyMemory,
+  })
+}
+
+/**
+ * Records an operation, which is pending if it has no exit code. A migration goes to node 2.
+ * (spec/cluster/models/gate-rules.mu:29)
+ */
+export function ran(view: GateView, node: NodeId, task: string, code: number | null): GateView {
+  let view2: GateView = view
+  const h = valueAt(view2.cluster.hosts, node, '30:11')
+  const job = jobFor(task)
+  view2 = alter(view2, {
+    memory: rememberOperation(view2.memory, view2.cluster, job, task === 'migrate_to' ? 2 : node),
+  })
+  let history: Own = withPendingOperation(nodeHistoryOf(itemAt(view2.cluster.cib.nodes, h, '33:52')), job)
+  if (task === 'migrate_to') {
+    history = withMigrationRoute(history, job, Route$({ source: 'a', target: 'b' }), view2.cluster.cib)
+  }
+  if (code !== null) {
+    history = withAgentResult(history, job, Ending$({ status: 0, code, at: 0, reason: '' }), true)
+  } else {}
+  view2 = alter(view2, {
+    cluster: alter(view2.cluster, {
+      cib: alter(view2.cluster.cib, {
+        nodes: replaceAt(
+          view2.cluster.cib.nodes,
+          h,
+          withNodeHistory(itemAt(view2.cluster.cib.nodes, h, '40:48'), history),
+          '40:3',
+        ),
+      }),
+    }),
+  })
+  return view2
+}
+
+/** spec/cluster/models/gate-rules.mu:42 */
+export function running(given2: Cluster): GateView {
+  return ran(probed(given2), 1, 'start', 0)
+}
+
+/** spec/cluster/models/gate-rules.mu:44 */
+export function thirdLost(view: GateView): GateView {
+  let view2: GateView = view
+  view2 = alter(view2, {
+    cluster: alter(view2.cluster, {
+      cib: alter(view2.cluster.cib, {
+        nodes: replaceAt(view2.cluster.cib.nodes, 2, asLost(itemAt(view2.cluster.cib.nodes, 2, '45:39')), '45:3'),
+      }),
+    }),
+  })
+  return view2
+}
+
+/** spec/cluster/models/gate-rules.mu:47 */
+export function thirdShutDown(view: GateView): GateView {
+  let view2: GateView = view
+  view2 = alter(view2, {
+    cluster: alter(view2.cluster, {
+      cib: alter(view2.cluster.cib, {
+        nodes: replaceAt(view2.cluster.cib.nodes, 2, asShutDown(itemAt(view2.cluster.cib.nodes, 2, '48:43')), '48:3'),
+      }),
+    }),
+  })
+  return view2
+}
+
+/** spec/cluster/models/gate-rules.mu:50 */
+export function thirdUnprobed(view: GateView): GateView {
+  let view2: GateView = view
+  view2 = alter(view2, {
+    cluster: alter(view2.cluster, {
+      cib: alter(view2.cluster.cib, {
+        nodes: replaceAt(
+          view2.cluster.cib.nodes,
+          2,
+          asOnline(itemAt(view2.cluster.cib.nodes, 2, '51:41'), emptyHistory),
+          '51:3',
+        ),
+      }),
+    }),
+  })
+  return view2
+}
+
+/** spec/cluster/models/gate-rules.mu:53 */
+export function withTicket(view: GateView, standby: boolean): GateView {
+  let view2: GateView = view
+  view2 = alter(view2, {
+    cluster: alter(view2.cluster, {
+      cib: alter(view2.cluster.cib, { tickets: mapOf<string, boolean>([['shop', standby]]) }),
+    }),
+  })
+  return view2
+}
+
+/** spec/cluster/models/gate-rules.mu:56 */
+export function inDoubt(view: GateView): GateView {
+  let view2: GateView = view
+  view2 = alter(view2, {
+    memory: rememberDoubts(view2.memory, view2.cluster.cib, setOf<string>(['web']), setOf<NodeId>([1, 2])),
+  })
+  return view2
+}
+
+/**
+ * Node 3 and the quorum are lost, and a transition has stopped or demoted `web` on node 1.
+ * (spec/cluster/models/gate-rules.mu:61)
+ */
+export function recovering(view: GateView, task: string, newcomers: SortedSet<NodeId>): GateView {
+  let view2: GateView = view
+  view2 = thirdLost(view2)
+  view2 = alter(view2, { cluster: alter(view2.cluster, { cib: alter(view2.cluster.cib, { quorate: false }) }) })
+  view2 = alter(view2, { memory: rememberTransition(view2.memory, view2.cluster, newcomers) })
+  view2 = ran(view2, 1, task, 0)
+  return view2
+}
+
+/** Node 3 is a satellite, for which `web` has a location. (spec/cluster/models/gate-rules.mu:69) */
+export function located(score: number, discovery: string): Cluster {
+  let cluster: Cluster = preferring(sized(3), 0, 'c')
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, {
+      nodes: replaceAt(
+        cluster.cib.nodes,
+        2,
+        alter(itemAt(cluster.cib.nodes, 2, '71:3'), {
+          permanent: concat(
+            itemAt(cluster.cib.nodes, 2, '71:37').permanent,
+            set(mapOf<string, Value>([['#satellite', booleanValue(true)]])),
+          ),
+        }),
+        '71:3',
+      ),
+    }),
+  })
+  const it = itemAt(cluster.cib.constraints, 0, '72:6')
+  if (it.kind === 'Places') {
+    const { _1: l } = it
+    const location = alter(l, { score, discovery })
+    cluster = alter(cluster, {
+      cib: alter(cluster.cib, { constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: location })) }),
+    })
+  } else {}
+  return cluster
+}
+
+/** spec/cluster/models/gate-rules.mu:78 */
+export function twoOfThree(unique: boolean): Cluster {
+  let cluster: Cluster = promotable(sized(3), false)
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, {
+      resources: replaceAt(
+        cluster.cib.resources,
+        0,
+        alter(itemAt(cluster.cib.resources, 0, '80:3'), {
+          meta: set(mapOf<string, Value>([['clone-max', numeric(2)], ['globally-unique', booleanValue(unique)]])),
+        }),
+        '80:3',
+      ),
+    }),
+  })
+  return cluster
+}
+
+/** spec/cluster/models/gate-rules.mu:84 */
+export function verdict(view: GateView, node: NodeId, task: string): Refusal | null {
+  return refusalOf(view, node, jobFor(task), task === 'migrate_to' ? 2 : node)
+}
+
+/** spec/cluster/models/gate-rules.mu:86 */
+export function startOf(view: GateView, name2: string, number2: number | null): Refusal | null {
+  return refusalOf(view, 1, alter(jobFor('start'), { name: name2, number: number2 }), 1)
+}
+
+/**
+ * A refusal, the one that is expected, and the verdict on the case that must be admitted.
+ * (spec/cluster/models/gate-rules.mu:90)
+ */
+export function differ(refused: Refusal | null, expected: Refusal, admitted: Refusal | null): boolean {
+  return same(refused, expected) && admitted === null
+}
+
+/** spec/cluster/models/gate-rules.mu:93 */
+export function wrongExamples(): SortedSet<string> {
+  const plain = probed(sized(3))
+  const guest = running(migrating(sized(3)))
+  const master = ran(running(promotable(sized(3), false)), 2, 'start', 0)
+  const needing = probed(ticketed(sized(3), 'stop'))
+  const banned = probed(located(negate(infinity), 'always'))
+  const held = running(frozen(sized(3)))
+  const unfenced = ran(running(withOption(promotable(sized(3), false), 'stonith-enabled', false)), 2, 'start', 0)
+  const examples = mapOf<string, boolean>(
+    [
+      [
+        'another agent',
+        differ(
+          refusalOf(plain, 1, alter(jobFor('start'), { type: 'Other' }), 1),
+          NotConfigured$({ kind: 'NotConfigured' }),
+          verdict(plain, 1, 'start'),
+        ),
+      ],
+      [
+        'an instance beyond clone-max',
+        same(startOf(probed(twoOfThree(true)), 'web', 2), NotConfigured$({ kind: 'NotConfigured' })),
+      ],
+      [
+        'a promotion of a primitive',
+        differ(verdict(guest, 1, 'promote'), NotConfigured$({ kind: 'NotConfigured' }), verdict(master, 1, 'promote')),
+      ],
+      [
+        'no allow-migrate',
+        differ(
+          verdict(running(sized(3)), 1, 'migrate_to'),
+          NotMigratable$({ kind: 'NotMigratable' }),
+          verdict(guest, 1, 'migrate_to'),
+        ),
+      ],
+      [
+        'a migration with a ticket',
+        same(
+          verdict(withTicket(running(migrating(ticketed(sized(3), 'stop'))), false), 1, 'migrate_to'),
+          NotMigratable$({ kind: 'NotMigratable' }),
+        ),
+      ],
+      [
+        'a failed first half',
+        differ(
+          verdict(ran(guest, 1, 'migrate_to', 1), 2, 'migrate_from'),
+          NoMigrationToComplete$({ kind: 'NoMigrationToComplete' }),
+          verdict(ran(guest, 1, 'migrate_to', 0), 2, 'migrate_from'),
+        ),
+      ],
+      [
+        'an offline node',
+        differ(
+          verdict(thirdShutDown(plain), 3, 'start'),
+          NodeUnavailable$({ kind: 'NodeUnavailable' }),
+          verdict(thirdShutDown(plain), 1, 'start'),
+        ),
+      ],
+      [
+        'a rebooting node',
+        same(
+          verdict(alter(plain, { rebooting: setOf<NodeId>([1]) }), 1, 'start'),
+          NodeUnavailable$({ kind: 'NodeUnavailable' }),
+        ),
+      ],
+      [
+        'a banned satellite',
+        differ(
+          verdict(banned, 3, 'start'),
+          NodeUnavailable$({ kind: 'NodeUnavailable' }),
+          verdict(probed(located(0, 'exclusive')), 3, 'start'),
+        ),
+      ],
+      [
+        'a pending stop',
+        same(verdict(ran(guest, 1, 'stop', null), 1, 'start'), ActionPending$({ kind: 'ActionPending' })),
+      ],
+      ['a promotion without a start', same(verdict(master, 3, 'promote'), WrongRole$({ kind: 'WrongRole' }))],
+      [
+        'a ticket on standby',
+        differ(
+          verdict(withTicket(needing, true), 1, 'start'),
+          WithoutTicket$({ kind: 'WithoutTicket', ticket: 'shop' }),
+          verdict(withTicket(needing, false), 1, 'start'),
+        ),
+      ],
+      [
+        'a granted ticket',
+        same(
+          startOf(withTicket(probed(withReplica(sized(3))), false), 'replica', null),
+          TicketIsGranted$({ kind: 'TicketIsGranted', ticket: 'shop' }),
+        ),
+      ],
+      [
+        'a failed probe without quorum',
+        differ(
+          verdict(recovering(ran(held, 1, 'monitor', 1), 'stop', emptySet<NodeId>()), 1, 'start'),
+          WithoutQuorum$({ kind: 'WithoutQuorum' }),
+          verdict(recovering(held, 'stop', emptySet<NodeId>()), 2, 'start'),
+        ),
+      ],
+      [
+        'a promotion under demote',
+        same(
+          verdict(
+            recovering(
+              ran(running(withQuorumPolicy(promotable(sized(3), false), 'demote')), 1, 'promote', 0),
+              'demote',
+              emptySet<NodeId>(),
+            ),
+            1,
+            'promote',
+          ),
+          WithoutQuorum$({ kind: 'WithoutQuorum' }),
+        ),
+      ],
+      [
+        'a newcomer',
+        differ(
+          verdict(recovering(held, 'stop', setOf<NodeId>([2])), 2, 'start'),
+          WithoutQuorum$({ kind: 'WithoutQuorum' }),
+          verdict(recovering(held, 'stop', setOf<NodeId>([1])), 1, 'start'),
+        ),
+      ],
+      [
+        'a further instance without quorum',
+        differ(
+          verdict(recovering(running(frozen(twoOfThree(false))), 'start', emptySet<NodeId>()), 2, 'start'),
+          MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([1]) }),
+          verdict(running(twoOfThree(false)), 2, 'start'),
+        ),
+      ],
+      [
+        'a lost node',
+        differ(
+          verdict(thirdLost(plain), 1, 'start'),
+          MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([3]) }),
+          verdict(thirdLost(probed(withResourceOption(sized(3), 'requires', value('quorum', null, null)))), 1, 'start'),
+        ),
+      ],
+      [
+        'a satellite in its grace period',
+        differ(
+          verdict(alter(thirdLost(plain), { excused: setOf<NodeId>([3]) }), 1, 'start'),
+          MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([3]) }),
+          verdict(alter(thirdLost(banned), { excused: setOf<NodeId>([3]) }), 1, 'start'),
+        ),
+      ],
+      [
+        'an unprobed node',
+        differ(
+          verdict(thirdUnprobed(plain), 1, 'start'),
+          MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([3]) }),
+          verdict(thirdUnprobed(probed(located(0, 'never'))), 1, 'start'),
+        ),
+      ],
+      [
+        'a failed probe',
+        differ(
+          verdict(ran(plain, 2, 'monitor', 1), 1, 'start'),
+          MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([2]) }),
+          verdict(ran(plain, 2, 'monitor', 5), 1, 'start'),
+        ),
+      ],
+      [
+        'a probe before the fencing of a possible source',
+        differ(
+          verdict(thirdShutDown(ran(thirdLost(inDoubt(plain)), 2, 'monitor', 7)), 1, 'start'),
+          MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([2]) }),
+          verdict(ran(inDoubt(plain), 2, 'monitor', 7), 1, 'start'),
+        ),
+      ],
+      [
+        'the ends of a failed migration',
+        differ(
+          verdict(ran(running(twoOfThree(false)), 1, 'migrate_to', 1), 3, 'start'),
+          MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([1, 2]) }),
+          verdict(ran(running(twoOfThree(false)), 1, 'migrate_to', null), 3, 'start'),
+        ),
+      ],
+      [
+        'a failed demotion',
+        differ(
+          verdict(ran(master, 1, 'demote', 1), 2, 'promote'),
+          MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([1]) }),
+          verdict(ran(master, 1, 'demote', 0), 2, 'promote'),
+        ),
+      ],
+      [
+        'a failed stop after a failed demotion',
+        differ(
+          verdict(ran(ran(unfenced, 1, 'demote', 1), 1, 'stop', 1), 2, 'promote'),
+          MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([1]) }),
+          verdict(ran(unfenced, 1, 'stop', 1), 2, 'promote'),
+        ),
+      ],
+    ],
+  )
+  return setOf<string>(pairs(examples).filter(([name2, right]) => !right).map(([name2, right]) => name2))
+}
+
+export interface GateExaminerConfig {}
+
+export interface GateExaminerState {
+  readonly wrong: SortedSet<string> | null
+  readonly armed: SortedSet<Named>
+}
+
+type GateExaminerGiven = Given<GateExaminerConfig>
+type GateExaminerReading = Reading<GateExaminerConfig, GateExaminerState>
+type GateExaminerWork = Work<GateExaminerConfig, GateExaminerState>
+
+/** The state before `start`. */
+function fresh(): GateExaminerState {
+  return {
+    wrong: null,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copy(state: GateExaminerState): Open<GateExaminerState> {
+  return {
+    wrong: state.wrong,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function react(name: string): Reaction<GateExaminerWork> {
+  return match<string, Reaction<GateExaminerWork>>(name)
+    .with('start', () => () => {})
+    .with('AskGate', () => x => onAskGate(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/gate-rules.mu:220 */
+function onAskGate(x: GateExaminerWork): void {
+  const { state } = x
+  state.wrong = x.wrote(0, wrongExamples())
+}
+
+const settings: Settings<GateExaminerConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sites: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 220, column: 16, text: 'wrong := Some(wrongExamples())', field: 'wrong' },
+]
+
+const rules: Rules<GateExaminerConfig, GateExaminerState> = {
+  state: [
+    { name: 'wrong', shape: { kind: 'option', of: { kind: 'set', of: { kind: 'text' } } }, durable: false },
+  ],
+  fresh,
+  react,
+  draft: (before, write) => produce<GateExaminerState, Open<GateExaminerState>>(before, write),
+}
+
+/** spec/cluster/models/gate-rules.mu:216 */
+export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
+  hears: AskGate,
+  emits: never,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'GateExaminer',
+  module: 'cluster/models/gate-rules',
+  hash: 'f22f6425a4ad75eebab54ac698f38137b304bbc1bf7c8a761ea5d07c1f6380a2',
+  config: settings.fields,
+  phases: [],
+  state: rules.state,
+  timers: [],
+  receives: [],
+  hears: [AskGateShape],
+  sends: [],
+  emits: [],
+  sites,
+  rules,
+  configure: (self, given) => configure(settings, self, given),
+  initial: (context, kept) => firstState(rules, context, kept),
+  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
+  quick: quickStep(rules, copy),
+}

@@ -1,0 +1,294 @@
+// Written by `npm run gen` from spec/cluster/models/gate.mu. Do not edit.
+
+import { produce } from 'immer'
+import { match } from 'ts-pattern'
+import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
+import { alter, emptySet } from '../../../src/core/ops.ts'
+import { quickStep } from '../../../src/core/quick.ts'
+import {
+  type Reaction,
+  type Rules,
+  type Settings,
+  configure,
+  firstState,
+  ignoring,
+  takeStep,
+} from '../../../src/core/reduce.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { type Rec, type SortedSet, maker } from '../../../src/core/value.ts'
+import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
+import { type ActivationRefused, ActivationRefusedShape } from '../../cluster/gate.ts'
+import { type Announced, AnnouncedShape, type CibWord } from '../../cluster/messages.ts'
+import type { Features } from '../../cluster/models/pairwise/features.ts'
+import { probe } from '../../cluster/models/world.ts'
+import type { Ending, Job } from '../../cluster/outcomes.ts'
+
+/** Checks `cluster/gate` against a faulty scheduler, and the comparison of plans against a faulty replica. */
+
+const file = 'spec/cluster/models/gate.mu'
+
+/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:105) */
+export type Mislead = Rec & { readonly kind: 'Mislead' }
+
+export const MisleadShape: RecordShape = { kind: 'record', name: 'Mislead', tag: true, fields: [] }
+
+const Features$ = maker<Features>(
+  'promotion',
+  'migration',
+  'notification',
+  'group',
+  'ticket',
+  'unfencing',
+  'quorumPolicy',
+  'onFail',
+  'failureTimeout',
+  'change',
+  'failing',
+  'everywhere',
+  'slowNode',
+)
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const Ran$ = maker<CibWord>('kind', 'job', 'ending')
+const Announced$ = maker<Announced>('kind', 'word', 'from')
+
+export const failingStop: Features = Features$({
+  promotion: 'none',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'freeze',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'stop',
+  everywhere: false,
+  slowNode: 1,
+})
+
+export const failingDemotion: Features = Features$({
+  promotion: 'score',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'demote',
+  everywhere: false,
+  slowNode: 1,
+})
+
+export const failingMigration: Features = Features$({
+  promotion: 'none',
+  migration: true,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'migrate_to',
+  everywhere: false,
+  slowNode: 2,
+})
+
+export const opposites: Features = Features$({
+  promotion: 'none',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'opposite',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'none',
+  everywhere: false,
+  slowNode: 1,
+})
+
+/** spec/cluster/models/gate.mu:21 */
+export function startWeb(): Job {
+  return alter(probe, { task: 'start', expected: 0 })
+}
+
+/** spec/cluster/models/gate.mu:22 */
+export function promoteWeb(): Job {
+  return alter(startWeb(), { task: 'promote' })
+}
+
+export interface RefusalsConfig {}
+
+export interface RefusalsState {
+  readonly any: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type RefusalsGiven = Given<RefusalsConfig>
+type RefusalsReading = Reading<RefusalsConfig, RefusalsState>
+type RefusalsWork = Work<RefusalsConfig, RefusalsState>
+
+/** The state before `start`. */
+function freshOfRefusals(): RefusalsState {
+  return {
+    any: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfRefusals(state: RefusalsState): Open<RefusalsState> {
+  return {
+    any: state.any,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfRefusals(name: string): Reaction<RefusalsWork> {
+  return match<string, Reaction<RefusalsWork>>(name)
+    .with('start', () => () => {})
+    .with('ActivationRefused', () => (x, { at }) => onActivationRefused(x, at))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/gate.mu:28 */
+function onActivationRefused(x: RefusalsWork, node: NodeId): void {
+  const { state } = x
+  state.any = x.wrote(0, true)
+}
+
+const settingsOfRefusals: Settings<RefusalsConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfRefusals: readonly Site[] = [
+  /* 0 */ { kind: 'assign', file, line: 28, column: 34, text: 'any := true', field: 'any' },
+]
+
+const rulesOfRefusals: Rules<RefusalsConfig, RefusalsState> = {
+  state: [
+    { name: 'any', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfRefusals,
+  react: reactOfRefusals,
+  draft: (before, write) => produce<RefusalsState, Open<RefusalsState>>(before, write),
+}
+
+/** spec/cluster/models/gate.mu:24 */
+export const Refusals: Machine<RefusalsConfig, RefusalsState> = {
+  kind: 'monitor',
+  name: 'Refusals',
+  module: 'cluster/models/gate',
+  hash: '725462a199a48bc8735195e2ff5d22bb3229a6d823a63e048b234723e60c574b',
+  config: settingsOfRefusals.fields,
+  phases: [],
+  state: rulesOfRefusals.state,
+  timers: [],
+  receives: [],
+  hears: [ActivationRefusedShape],
+  sends: [],
+  emits: [],
+  sites: sitesOfRefusals,
+  rules: rulesOfRefusals,
+  configure: (self, given) => configure(settingsOfRefusals, self, given),
+  initial: (context, kept) => firstState(rulesOfRefusals, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfRefusals, context, state, input, watch),
+  quick: quickStep(rulesOfRefusals, copyOfRefusals),
+}
+
+export interface MisleaderConfig {}
+
+export interface MisleaderState {
+  readonly armed: SortedSet<Named>
+}
+
+type MisleaderGiven = Given<MisleaderConfig>
+type MisleaderReading = Reading<MisleaderConfig, MisleaderState>
+type MisleaderWork = Work<MisleaderConfig, MisleaderState>
+
+/** The state before `start`. */
+function freshOfMisleader(): MisleaderState {
+  return {
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfMisleader(state: MisleaderState): Open<MisleaderState> {
+  return {
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfMisleader(name: string): Reaction<MisleaderWork> {
+  return match<string, Reaction<MisleaderWork>>(name)
+    .with('start', () => () => {})
+    .with('Mislead', () => x => onMislead(x))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/cluster/models/gate.mu:108 */
+function onMislead(x: MisleaderWork): void {
+  x.emit(Announced$({
+    kind: 'Announced',
+    word: Ran$({
+      kind: 'Ran',
+      job: alter(startWeb(), { task: 'asyncmon' }),
+      ending: Ending$({ status: 0, code: 1, at: 0, reason: '' }),
+    }),
+    from: 1,
+  }))
+}
+
+const settingsOfMisleader: Settings<MisleaderConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfMisleader: readonly Site[] = []
+
+const rulesOfMisleader: Rules<MisleaderConfig, MisleaderState> = {
+  state: [],
+  fresh: freshOfMisleader,
+  react: reactOfMisleader,
+  draft: (before, write) => produce<MisleaderState, Open<MisleaderState>>(before, write),
+}
+
+/** spec/cluster/models/gate.mu:107 */
+export const Misleader: Machine<MisleaderConfig, MisleaderState, {
+  hears: Mislead,
+  emits: Announced,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'Misleader',
+  module: 'cluster/models/gate',
+  hash: 'da3ca92016d8e582e64eae56ebaa86c024f72ec54833b4baa3cf7ce8b8ef193a',
+  config: settingsOfMisleader.fields,
+  phases: [],
+  state: rulesOfMisleader.state,
+  timers: [],
+  receives: [],
+  hears: [MisleadShape],
+  sends: [],
+  emits: [AnnouncedShape],
+  sites: sitesOfMisleader,
+  rules: rulesOfMisleader,
+  configure: (self, given) => configure(settingsOfMisleader, self, given),
+  initial: (context, kept) => firstState(rulesOfMisleader, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfMisleader, context, state, input, watch),
+  quick: quickStep(rulesOfMisleader, copyOfMisleader),
+}

@@ -1,0 +1,470 @@
+// Written by `npm run gen` from spec/cluster/planner.mu. Do not edit.
+
+import type { NodeId } from '../../src/core/machine.ts'
+import {
+  alter,
+  among,
+  append,
+  concat,
+  emptyMap,
+  emptySet,
+  intersect,
+  keepKeys,
+  keysOf,
+  pairs,
+  size,
+  subset,
+  toSet,
+  valuesOf,
+  without,
+} from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { hidesFailure, withoutCleanedUp } from '../cluster/cleanup.ts'
+import { type GateMemory, GateMemoryShape, emptyMemory } from '../cluster/gate/memory.ts'
+import { type Cluster, ClusterShape, type ShutdownLock, ShutdownLockShape, booleanValue } from '../cluster/messages.ts'
+import {
+  endsDanglingMigration,
+  scheduleWithoutDeadlock,
+  withReprobes,
+  withReprobesAsStops,
+  withSafeMigrations,
+  withTargetsPrepared,
+  withTargetsStoppedLast,
+  withoutOldRoutes,
+  withoutPromotableMigrations,
+} from '../cluster/migration.ts'
+import { nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
+import { withNodeHistory } from '../cluster/peers.ts'
+import { withNewcomersBanned } from '../cluster/planner/bans.ts'
+import { promotionRetry, withPromotionsPaused } from '../cluster/planner/promotions.ts'
+import { type Replan, ReplanShape } from '../cluster/planner/replanning.ts'
+import { probesFirst } from '../cluster/probes-first.ts'
+import { overdueClearings } from '../cluster/recheck.ts'
+import {
+  probingBeforeUnfencing,
+  stoppingSurvivorsFirst,
+  unfencingOnlyWithQuorum,
+  withoutEarlyUnfencing,
+} from '../cluster/rejoining.ts'
+import { asLastReported, independentOf } from '../cluster/remote-grace.ts'
+import { locksAfter, locksInForce, withLocks } from '../cluster/shutdown-locks.ts'
+import {
+  type Deed,
+  type Step,
+  StepShape,
+  canonicalSteps,
+  clearingsIn,
+  endsClearedFailure,
+  probedResource,
+  promotingAfterProbes,
+  stopsSurplusInstance,
+  taskOf,
+  withoutDoubtfulStarts,
+} from '../cluster/steps.ts'
+import {
+  afterOpposites,
+  assumingActive,
+  assumingPromoted,
+  fencingMembersFirst,
+  handsOver,
+  handsOverByFencing,
+  urgentSteps,
+  withoutStartupFencing,
+  withoutWaitingStarts,
+} from '../cluster/ticket-loss.ts'
+import { gateProtocol, protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
+import type { Cib } from '../policy/cib.ts'
+import { type Transition, TransitionShape } from '../policy/scheduler.ts'
+import type { Work_ } from '../policy/state.ts'
+
+/**
+ * Decides what a cluster does next. `planTransition` takes the replica and what is in flight, and returns the steps of a transition,
+ * and when and why to plan again. The controller and `--dry-run` both call it.
+ *
+ * It prepares the scheduler's input, runs the scheduler, and passes the graph through the stages below. They make a plan work, but the
+ * first guarantee does not rest on them: each start, promotion and migration still has to pass `cluster/gate`.
+ */
+
+const file = 'spec/cluster/planner.mu'
+const { itemAt, replaceAt } = partialOps(file)
+
+/**
+ * - `cluster`: the replica, with the transient attributes.
+ * - `earlier`: the unfinished steps of the aborted transition.
+ * - `urgent`: a ticket is lost while actions are in flight, or while the cluster is `startingUp` and waits for its nodes.
+ * - `hasLeftovers`: a member has yet to probe a resource that its previous daemon may have left active.
+ *
+ * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:37)
+ */
+export type PlanInput = Rec & {
+  readonly cluster: Cluster
+  readonly protocol: number
+  readonly earlier: SortedMap<number, Step>
+  readonly urgent: boolean
+  readonly startingUp: boolean
+  readonly hasLeftovers: boolean
+  readonly unfencingFailed: boolean
+  readonly rebooting: SortedSet<NodeId>
+  readonly inGracePeriod: SortedSet<NodeId>
+  readonly doubted: SortedSet<string>
+  readonly locks: SortedMap<string, ShutdownLock>
+  readonly pausedPromotions: SortedMap<string, SortedSet<NodeId>>
+  readonly memory: GateMemory
+}
+
+/**
+ * - `steps`: what to execute. Unless the plan `begins` a transition, they only clear fail counts, and the aborted transition remains.
+ * - `replans`: when and why to plan again. Without any, the cluster rests after these steps.
+ * - `notifiesOnce`: the next plan would only repeat the notifications until a fencing or another action has ended.
+ * - `cluster`, `transition`, `graph`: the replica with its locks, and the scheduler's result. Its `deferred` actions are no steps.
+ * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:72)
+ */
+export type TransitionPlan = Rec & {
+  readonly steps: SortedMap<number, Step>
+  readonly replans: List<Replan>
+  readonly begins: boolean
+  readonly notifiesOnce: boolean
+  readonly cluster: Cluster
+  readonly transition: Transition
+  readonly graph: SortedMap<number, Step>
+  readonly deferred: SortedSet<number>
+  readonly doubted: SortedSet<string>
+  readonly locks: SortedMap<string, ShutdownLock>
+}
+
+export const PlanInputShape: RecordShape = {
+  kind: 'record',
+  name: 'PlanInput',
+  tag: false,
+  fields: [
+    { name: 'cluster', shape: ClusterShape },
+    { name: 'protocol', shape: { kind: 'int' } },
+    { name: 'earlier', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape } },
+    { name: 'urgent', shape: { kind: 'bool' } },
+    { name: 'startingUp', shape: { kind: 'bool' } },
+    { name: 'hasLeftovers', shape: { kind: 'bool' } },
+    { name: 'unfencingFailed', shape: { kind: 'bool' } },
+    { name: 'rebooting', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'inGracePeriod', shape: { kind: 'set', of: { kind: 'node' } } },
+    { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'locks', shape: { kind: 'map', key: { kind: 'text' }, of: ShutdownLockShape } },
+    {
+      name: 'pausedPromotions',
+      shape: { kind: 'map', key: { kind: 'text' }, of: { kind: 'set', of: { kind: 'node' } } },
+    },
+    { name: 'memory', shape: GateMemoryShape },
+  ],
+}
+
+export const TransitionPlanShape: RecordShape = {
+  kind: 'record',
+  name: 'TransitionPlan',
+  tag: false,
+  fields: [
+    { name: 'steps', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape } },
+    { name: 'replans', shape: { kind: 'list', of: ReplanShape } },
+    { name: 'begins', shape: { kind: 'bool' } },
+    { name: 'notifiesOnce', shape: { kind: 'bool' } },
+    { name: 'cluster', shape: ClusterShape },
+    { name: 'transition', shape: TransitionShape },
+    { name: 'graph', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape } },
+    { name: 'deferred', shape: { kind: 'set', of: { kind: 'int' } } },
+    { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } } },
+    { name: 'locks', shape: { kind: 'map', key: { kind: 'text' }, of: ShutdownLockShape } },
+  ],
+}
+
+const Cluster$ = maker<Cluster>('source', 'cib', 'hosts')
+const PlanInput$ = maker<PlanInput>(
+  'cluster',
+  'protocol',
+  'earlier',
+  'urgent',
+  'startingUp',
+  'hasLeftovers',
+  'unfencingFailed',
+  'rebooting',
+  'inGracePeriod',
+  'doubted',
+  'locks',
+  'pausedPromotions',
+  'memory',
+)
+const TransitionPlan$ = maker<TransitionPlan>(
+  'steps',
+  'replans',
+  'begins',
+  'notifiesOnce',
+  'cluster',
+  'transition',
+  'graph',
+  'deferred',
+  'doubted',
+  'locks',
+)
+const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
+const Passes$ = maker<Deed>('kind')
+const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
+
+/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:54) */
+export function idleInput(cib: Cib): PlanInput {
+  return PlanInput$({
+    cluster: Cluster$({ source: '', cib, hosts: emptyMap<NodeId, number>() }),
+    protocol: protocolVersion,
+    earlier: emptyMap<number, Step>(),
+    urgent: false,
+    startingUp: false,
+    hasLeftovers: false,
+    unfencingFailed: false,
+    rebooting: emptySet<NodeId>(),
+    inGracePeriod: emptySet<NodeId>(),
+    doubted: emptySet<string>(),
+    locks: emptyMap<string, ShutdownLock>(),
+    pausedPromotions: emptyMap<string, SortedSet<NodeId>>(),
+    memory: emptyMemory,
+  })
+}
+
+/** spec/cluster/planner.mu:85 */
+export function planTransition(input2: PlanInput): TransitionPlan {
+  const cluster = withLocks(input2.cluster, input2.locks)
+  const cib = schedulerInput(cluster.cib, input2)
+  const assumed = assumingPromoted(cib)
+  const transition = scheduleWithoutDeadlock(input2.urgent ? assumingActive(assumed) : assumed)
+  const work = transition.work
+  const graph = afterProbes(canonicalSteps(transition), cib)
+  let plan: TransitionPlan = TransitionPlan$({
+    steps: emptyMap<number, Step>(),
+    replans: List.of<Replan>(),
+    begins: false,
+    notifiesOnce: false,
+    cluster,
+    transition,
+    graph,
+    deferred: emptySet<number>(),
+    doubted: size(input2.doubted) === 0
+      ? emptySet<string>()
+      : intersect(input2.doubted, setOf<string>(cib.resources.items.map(r => r.name))),
+    locks: input2.locks,
+  })
+  const clearings = clearingsDue(graph, input2, work)
+  if (size(clearings) !== 0) {
+    return alter(plan, {
+      steps: clearings,
+      replans: List.of<Replan>(
+        ReplanAtOnce$({ kind: 'ReplanAtOnce', reason: 'the graph places resources by fail counts that it clears' }),
+      ),
+    })
+  }
+  const wanted = input2.urgent ? urgentSteps(graph, input2.earlier, cib) : withoutDoubtfulStarts(graph, work)
+  if (input2.urgent &&
+    !input2.startingUp &&
+    !pairs(wanted).some(([id, s]) => id >= 0 && !same(s.deed, Passes$({ kind: 'Passes' })))) {
+    return alter(plan, {
+      replans: List.of<Replan>(
+        ReplanAfterActions$({
+          kind: 'ReplanAfterActions',
+          reason: 'nothing is urgent, so the aborted transition keeps its notifications',
+        }),
+      ),
+    })
+  }
+  const possible = possibleSteps(wanted, input2, cib, work)
+  plan = alter(plan, { steps: informedSteps(possible, input2, cib, work) })
+  const awaitsProbes = size(plan.steps) < size(possible)
+  plan = alter(plan, {
+    deferred: without(
+      setOf<number>(graph.values.map(s2 => s2.action)),
+      setOf<number>(pairs(plan.steps).filter(([id2, s3]) => id2 >= 0).map(([id2, s3]) => s3.action)),
+    ),
+  })
+  if (!input2.urgent) {
+    plan = alter(plan, { steps: secureMigrations(plan.steps, work, plan.doubted, awaitsProbes, input2.protocol) })
+  }
+  plan = alter(plan, {
+    replans: concat(
+      new List<Replan>(
+        reasonsToReplan(plan, input2, awaitsProbes).items.map(
+          reason => ReplanAfterActions$({ kind: 'ReplanAfterActions', reason })
+        ),
+      ),
+      promotionRetry(plan.steps, alter(cluster, { cib }), work, input2.pausedPromotions, input2.protocol),
+    ),
+  })
+  plan = alter(plan, { notifiesOnce: !input2.urgent && notifiesBesideFencing(plan) })
+  if (!input2.urgent) {
+    plan = alter(plan, { locks: locksAfter(work, cluster.hosts, input2.locks) })
+  }
+  if (!subset(keysOf(locksInForce(cluster, input2.locks)), keysOf(plan.locks))) {
+    plan = alter(plan, {
+      replans: append(
+        plan.replans,
+        ReplanAfterActions$({
+          kind: 'ReplanAfterActions',
+          reason: 'the graph still observes a shutdown lock that has ended',
+        }),
+      ),
+    })
+  }
+  return alter(plan, { begins: true })
+}
+
+/** spec/cluster/planner.mu:138 */
+export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
+  return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
+}
+
+/** spec/cluster/planner.mu:142 */
+export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
+  let cib2: Cib = cib
+  if (!input2.urgent) {
+    cib2 = withoutCleanedUp(cib2)
+  }
+  cib2 = asLastReported(cib2, hostsAmong(input2.cluster, input2.inGracePeriod))
+  cib2 = withSafeMigrations(cib2)
+  cib2 = withoutOldRoutes(cib2)
+  for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '153:52')), 'standby', booleanValue(true))
+    cib2 = alter(cib2, {
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '154:37'), history), '154:5'),
+    })
+  }
+  if (input2.protocol < gateProtocol) {
+    return cib2
+  }
+  cib2 = withNewcomersBanned(cib2, input2.cluster.hosts, input2.memory)
+  cib2 = withoutPromotableMigrations(cib2)
+  cib2 = withReprobesAsStops(cib2)
+  cib2 = withPromotionsPaused(cib2, input2.cluster.hosts, input2.pausedPromotions)
+  return cib2
+}
+
+/** The fail counts to clear before anything else. (spec/cluster/planner.mu:168) */
+export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
+  if (input2.urgent) {
+    return emptyMap<number, Step>()
+  }
+  const planned = clearingsIn(graph, input2.cluster.cib)
+  return size(planned) === 0 && input2.protocol >= gateProtocol ? overdueClearings(work) : planned
+}
+
+/**
+ * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
+ * (spec/cluster/planner.mu:175)
+ */
+export function afterProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
+  let steps2: SortedMap<number, Step> = steps
+  steps2 = afterOpposites(promotingAfterProbes(steps2), cib)
+  return steps2
+}
+
+/**
+ * Removes the steps that have to wait for an event, and the orderings that would never be met.
+ * (spec/cluster/planner.mu:180)
+ */
+export function possibleSteps(
+  steps: SortedMap<number, Step>,
+  input2: PlanInput,
+  cib: Cib,
+  work: Work_,
+): SortedMap<number, Step> {
+  let steps2: SortedMap<number, Step> = steps
+  steps2 = withoutWaitingStarts(steps2, work)
+  if (input2.startingUp) {
+    steps2 = withoutStartupFencing(fencingMembersFirst(steps2, cib), cib)
+  }
+  const away = hostsAmong(input2.cluster, input2.inGracePeriod)
+  if (size(away) !== 0) {
+    steps2 = independentOf(steps2, work, away)
+  }
+  if (input2.protocol < unfencingProtocol) {
+    return steps2
+  }
+  steps2 = unfencingOnlyWithQuorum(steps2, work)
+  steps2 = stoppingSurvivorsFirst(steps2, cib)
+  return steps2
+}
+
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:196) */
+export function informedSteps(
+  steps: SortedMap<number, Step>,
+  input2: PlanInput,
+  cib: Cib,
+  work: Work_,
+): SortedMap<number, Step> {
+  let steps2: SortedMap<number, Step> = steps
+  if (input2.protocol >= unfencingProtocol) {
+    steps2 = probingBeforeUnfencing(steps2, cib)
+    if (input2.urgent) {
+      steps2 = withoutEarlyUnfencing(steps2, cib)
+    }
+  }
+  if (!input2.urgent) {
+    steps2 = probesFirst(steps2, work, probesMayFindActive(input2), !input2.unfencingFailed)
+  }
+  return steps2
+}
+
+/** spec/cluster/planner.mu:208 */
+export function probesMayFindActive(input2: PlanInput): boolean {
+  return input2.hasLeftovers ||
+    input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
+}
+
+/** spec/cluster/planner.mu:211 */
+export function secureMigrations(
+  steps: SortedMap<number, Step>,
+  work: Work_,
+  doubted: SortedSet<string>,
+  awaitsProbes: boolean,
+  protocol: number,
+): SortedMap<number, Step> {
+  let steps2: SortedMap<number, Step> = steps
+  const activates = steps2.values.some(s => among<string>(taskOf(s), 'start', 'promote', 'migrate_to', 'migrate_from'))
+  if (size(doubted) !== 0 && (!awaitsProbes || protocol >= gateProtocol && activates)) {
+    steps2 = withReprobes(steps2, work, doubted)
+    if (protocol >= gateProtocol) {
+      steps2 = afterProbes(steps2, work.cib)
+    }
+  }
+  steps2 = withTargetsStoppedLast(steps2, work, doubted)
+  steps2 = withTargetsPrepared(steps2, work)
+  return steps2
+}
+
+/**
+ * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
+ * (spec/cluster/planner.mu:233)
+ */
+export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
+  const work = plan.transition.work
+  const steps = plan.steps
+  const reasons = mapOf<string, boolean>(
+    [
+      ['only the urgent steps are taken', input2.urgent],
+      ['other steps wait for the answers of probes', awaitsProbes],
+      ['a resource waits for the stop of its opposite', handsOver(work, steps)],
+      ['a resource waits for the fencing of its opposite\'s node', handsOverByFencing(work, steps)],
+      ['a surplus instance holds a promotion score', stopsSurplusInstance(plan.transition)],
+      ['the stop on the source of a migration holds up a reload or a move', endsDanglingMigration(steps, work)],
+      [
+        'a stop ends the last effect of a cleared failure',
+        input2.protocol >= gateProtocol && endsClearedFailure(steps, work.cib),
+      ],
+      [
+        'a probe will bring a failure back into view',
+        hidesFailure(plan.cluster.cib) && steps.values.some(s => probedResource(s) !== null),
+      ],
+    ],
+  )
+  return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
+}
+
+/** spec/cluster/planner.mu:251 */
+export function notifiesBesideFencing(plan: TransitionPlan): boolean {
+  return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
+    plan.steps.values.some(s => s.deed.kind === 'Fences') &&
+    plan.steps.values.some(s2 => taskOf(s2) === 'notify')
+}

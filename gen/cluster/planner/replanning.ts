@@ -1,0 +1,128 @@
+// Written by `npm run gen` from spec/cluster/planner/replanning.mu. Do not edit.
+
+import { append } from '../../../src/core/ops.ts'
+import type { EnumShape } from '../../../src/core/shape.ts'
+import { List, type Rec, type SortedMap, maker, same } from '../../../src/core/value.ts'
+import { stopsOn } from '../../cluster/migration.ts'
+import {
+  type Ending,
+  type Job,
+  type Own,
+  failed,
+  historyOf,
+  isMonitorEntry,
+  isProbe,
+  outcomesOf,
+  withFailuresCleared,
+  withoutHistory,
+} from '../../cluster/outcomes.ts'
+import { type Deed, type Step, taskOf } from '../../cluster/steps.ts'
+
+/**
+ * When to plan again. `cluster/planner` gives the reasons that are known in advance. The functions here give those that arise while the
+ * steps run. A change of the membership, the configuration, the tickets or the attributes always causes a new plan.
+ */
+
+/** spec/cluster/planner/replanning.mu:9 */
+export type Replan =
+  | Rec & { readonly kind: 'ReplanAtOnce'; readonly reason: string }
+  | Rec & { readonly kind: 'ReplanAfterActions'; readonly reason: string }
+  | Rec & { readonly kind: 'ReplanAfterPause'; readonly seconds: number; readonly reason: string }
+
+export const ReplanShape: EnumShape = {
+  kind: 'enum',
+  name: 'Replan',
+  cases: [
+    { name: 'ReplanAtOnce', fields: [{ name: 'reason', shape: { kind: 'text' } }] },
+    { name: 'ReplanAfterActions', fields: [{ name: 'reason', shape: { kind: 'text' } }] },
+    {
+      name: 'ReplanAfterPause',
+      fields: [{ name: 'seconds', shape: { kind: 'int' } }, { name: 'reason', shape: { kind: 'text' } }],
+    },
+  ],
+}
+
+const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
+const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
+const Passes$ = maker<Deed>('kind')
+const ReplanAfterPause$ = maker<Replan>('kind', 'seconds', 'reason')
+
+export const monitorCancelled: Replan = ReplanAfterActions$({
+  kind: 'ReplanAfterActions',
+  reason: 'an action has cancelled a monitor that the graph takes for running',
+})
+
+/** For a step that begins. `history` is that of its node until then. (spec/cluster/planner/replanning.mu:18) */
+export function replansAtStep(command: Deed, history: Own): List<Replan> {
+  if (command.kind === 'Forgives') {
+    const { name: name2 } = command
+    if (!same(withFailuresCleared(history, name2), history)) {
+      return List.of<Replan>(
+        ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'the cleared failures may have prevented actions' }),
+      )
+    }
+  }
+  if (command.kind === 'Forgets') {
+    const { name: name3 } = command
+    if (!same(withoutHistory(history, name3), history)) {
+      return List.of<Replan>(
+        ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a resource without a history has to be probed' }),
+      )
+    }
+  }
+  if (command.kind === 'Runs') {
+    const { job } = command
+    if (isProbe(job) && outcomesOf(history, job).items.some(o => isMonitorEntry(o))) {
+      return List.of<Replan>(monitorCancelled)
+    }
+  }
+  {
+    return List.of<Replan>()
+  }
+}
+
+/**
+ * For the result of an operation on `host`. `history` includes the result, and `left` are the unfinished steps.
+ * (spec/cluster/planner/replanning.mu:33)
+ */
+export function replansAtResult(
+  host: number,
+  job: Job,
+  ending: Ending,
+  planned: boolean,
+  history: Own,
+  left: SortedMap<number, Step>,
+): List<Replan> {
+  if (job.task === 'notify') {
+    return List.of<Replan>()
+  }
+  const isExpected = planned && !failed(job, ending) && !(isProbe(job) && ending.code !== job.expected)
+  const replans = isExpected
+    ? List.of<Replan>()
+    : List.of<Replan>(ReplanAtOnce$({ kind: 'ReplanAtOnce', reason: 'an operation had an unexpected result' }))
+  if (historyOf(history, job).changedSinceStart !== 'Reloadable') {
+    return replans
+  }
+  if (job.task === 'demote' && !left.values.some(s => stopsOn(s, job, host))) {
+    return append(replans, ReplanAtOnce$({ kind: 'ReplanAtOnce', reason: 'a demotion has replaced a reload' }))
+  }
+  return job.task === 'migrate_from'
+    ? append(replans, ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a migration has replaced a reload' }))
+    : replans
+}
+
+/**
+ * For an action that the gate refuses. Without other steps, the next plan would be the same.
+ * (spec/cluster/planner/replanning.mu:57)
+ */
+export function replansAtRefusal(left: SortedMap<number, Step>): List<Replan> {
+  return left.values.some(s => !same(s.deed, Passes$({ kind: 'Passes' })) && taskOf(s) !== 'notify')
+    ? List.of<Replan>(
+        ReplanAfterPause$({
+          kind: 'ReplanAfterPause',
+          seconds: 10,
+          reason: 'the other steps may remove the cause of a refusal',
+        }),
+      )
+    : List.of<Replan>()
+}

@@ -1,0 +1,101 @@
+// Written by `npm run gen` from spec/survival/dry-run.mu. Do not edit.
+
+import { concat, emptyMap, emptySet, size } from '../../src/core/ops.ts'
+import type { RecordShape } from '../../src/core/shape.ts'
+import { List, type Rec, maker, same } from '../../src/core/value.ts'
+import { type Ending, isProbe, outcomesOf, runs, sorted } from '../cluster/outcomes.ts'
+import { idleInput, planTransition } from '../cluster/planner.ts'
+import { type Replan, replansAtResult, replansAtStep } from '../cluster/planner/replanning.ts'
+import type { Deed, Step } from '../cluster/steps.ts'
+import type { Promotion } from '../policy/cib.ts'
+import type { Fencer } from '../survival/fencer.ts'
+import {
+  type Plan,
+  PlanShape,
+  type Request,
+  type Round,
+  RoundShape,
+  executePlan,
+  historyAt,
+  planWith,
+} from '../survival/reaction.ts'
+import type { Defect, Situation } from '../survival/situation.ts'
+
+/** One transition of a dry run: the plan of `cluster/planner`, executed as in `survival/reaction`. */
+
+/**
+ * `continues`: the controller plans again by itself. Otherwise the scheduler may still have actions, which wait for the next event.
+ * (spec/survival/dry-run.mu:12)
+ */
+export type PredictedTransition = Rec & { readonly plan: Plan; readonly result: Round; readonly continues: boolean }
+
+export const PredictedTransitionShape: RecordShape = {
+  kind: 'record',
+  name: 'PredictedTransition',
+  tag: false,
+  fields: [
+    { name: 'plan', shape: PlanShape },
+    { name: 'result', shape: RoundShape },
+    { name: 'continues', shape: { kind: 'bool' } },
+  ],
+}
+
+const PredictedTransition$ = maker<PredictedTransition>('plan', 'result', 'continues')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+
+/** spec/survival/dry-run.mu:14 */
+export function predictTransition(before2: Situation, fencer: Fencer): PredictedTransition {
+  const planned = planTransition(idleInput(before2.cib))
+  const plan = planWith(planned.steps, planned.transition.work)
+  const result = executePlan(before2, plan, fencer)
+  const replans = size(planned.replans) !== 0 ||
+    result.done.items.some(action => size(replansOf(action, before2, result.at)) !== 0)
+  return PredictedTransition$({ plan, result, continues: replans || causesEvent(before2, result) })
+}
+
+/**
+ * Whether something has failed, an agent has changed a promotion score, or a node has left.
+ * (spec/survival/dry-run.mu:23)
+ */
+export function causesEvent(before2: Situation, result: Round): boolean {
+  return size(result.failed) !== 0 ||
+    size(result.unanswered) !== 0 ||
+    !same(
+      new List<List<Promotion>>(before2.cib.nodes.items.map(n => n.promotions)),
+      new List<List<Promotion>>(result.at.cib.nodes.items.map(n2 => n2.promotions)),
+    ) ||
+    result.done.items.some(
+      action => action.kind === 'Releases' ||
+        action.kind === 'Fences' && !(action.kind === 'Fences' && action.action === 'on')
+    )
+}
+
+/**
+ * Asks the planner about a successful action, given the states before and after its transition.
+ * (spec/survival/dry-run.mu:31)
+ */
+export function replansOf(action: Deed, before2: Situation, after: Situation): List<Replan> {
+  if (action.kind === 'Runs') {
+    const { host: h, job } = action
+    const history = sorted(historyAt(before2, h))
+    const ending = Ending$({
+      status: 0,
+      code: isProbe(job) && runs(outcomesOf(history, job)) ? 0 : job.expected,
+      at: 0,
+      reason: '',
+    })
+    return concat(
+      replansAtStep(action, history),
+      replansAtResult(h, job, ending, true, historyAt(after, h), emptyMap<number, Step>()),
+    )
+  } else {}
+  if (action.kind === 'Forgives') {
+    const { host: h2 } = action
+    return replansAtStep(action, historyAt(before2, h2))
+  }
+  if (action.kind === 'Forgets') {
+    const { host: h3 } = action
+    return replansAtStep(action, historyAt(before2, h3))
+  }
+  return List.of<Replan>()
+}

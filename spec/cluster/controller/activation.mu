@@ -1,0 +1,81 @@
+/// Passes each start, promotion and migration through `cluster/gate`, and keeps the gate's memory.
+
+use policy/state: stopped
+use cluster/gate: ActivationRefused, GateView, Refusal, isActivation, refusalOf
+use cluster/gate/limits: recoverableRole
+use cluster/gate/memory: GateMemory, emptyMemory, rememberOperation
+use cluster/messages: Announce, nodesBeingRebooted, withTransientAttributes
+use cluster/migration: Route
+use cluster/outcomes: Job
+use cluster/planner/replanning: replansAtRefusal
+use cluster/progress: indexOf
+use cluster/steps: withSuccessors
+use cluster/versions: gateProtocol
+
+type RefusedAction = { node: Node, job: Job, refusal: Refusal }
+
+part of Controller {
+  state {
+    /// This daemon has been in a quorate ring.
+    hadQuorum: bool = false
+    /// The members that have sent `NeverQuorate` on this ring, until it has quorum.
+    neverQuorate: set<Node> = {}
+  }
+  state in Acting {
+    memory: GateMemory = emptyMemory
+    /// The steps of the current transition that the gate has refused.
+    refusals: list<RefusedAction> = []
+  }
+
+  fn nodeAt(host: int): Node = min({ n for n, h in replica.cluster.hosts where h == host })
+
+  fn gateView(): GateView =
+    GateView(
+      cluster: withTransientAttributes(replica.cluster, attributes),
+      rebooting: nodesBeingRebooted(reports),
+      excused: inGracePeriod,
+      memory: memory
+    )
+
+  /// Whether an operation may begin. `id` is its step, if it has one.
+  routine passGate(host: int, job: Job, route: Route?, id: int?): bool {
+    if ringProtocol < gateProtocol or not isActivation(job) and job.name not in memory.unverified {
+      return true
+    }
+    let node = nodeAt(host)
+    let target = match route {
+      Some(given) where job.task == "migrate_to" =>
+        min({ n for n, h in replica.cluster.hosts where replica.cluster.cib.nodes[h].name == given.target })
+      _ => node
+    }
+    if (if isActivation(job) then refusalOf(gateView(), node, job, target) else None) is Some(refusal) {
+      emit ActivationRefused(node, job: job, refusal: refusal)
+      if id is Some(step) {
+        dropRefused(step, RefusedAction(node: node, job: job, refusal: refusal))
+      }
+      return false
+    }
+    rememberOperation(memory, replica.cluster, job, target)
+    return true
+  }
+
+  /// Removes a refused step and those that wait for it. The rest of the transition continues.
+  routine dropRefused(id: int, action: RefusedAction) {
+    refusals := append(refusals, action)
+    steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }
+    index := indexOf(steps)
+    arrange(replansAtRefusal(steps))
+  }
+
+  routine reportIfNeverQuorate() {
+    when ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped
+      else "the gate does not need to know"
+    emit Announce(msg: NeverQuorate(ring))
+  }
+
+  /// Begins an action as if the scheduler had put it at this point of its graph.
+  routine takeProposal(node: Node, job: Job) {
+    when config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites else "no step could begin"
+    beginOperation(replica.cluster.hosts[node], job, None)
+  }
+}

@@ -1,0 +1,48 @@
+/// Verifies that all members have computed the same plans.
+///
+/// Each member multicasts a digest of each plan, and begins the first steps without waiting. The digest is delivered before any result of
+/// its sender's steps. A member that finds a difference begins no further step, and asks for a new ring, on which the configuration, the
+/// attributes, the tickets and the histories are all exchanged again. `ReplicasDiverge` (cluster/models/gate) checks that.
+
+use totem/types: RenewRing
+use cluster/messages: Announce, PlansDiffer
+use cluster/steps: Step, StepCommand
+use cluster/versions: gateProtocol
+
+/// The part of a step that members compare. Changing it changes the protocol.
+type DigestedStep = { command: StepCommand, after: set<int> }
+extern fn digestOfPlan(steps: map<int, DigestedStep>): text
+
+part of Controller {
+  state in Acting {
+    /// For each other member, the digests that it has yet to send, oldest first.
+    expectedDigests: map<Node, list<text>> = {}
+    /// The first member whose digest differed.
+    dissenter: Node? = None
+  }
+  /// Limits the rate of new rings if the difference persists.
+  timer ringRenewal = 1s
+
+  routine sendDigest(planned: map<int, Step>) {
+    when config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1 else "no member would compare it"
+    let digest = digestOfPlan({ id: DigestedStep(command: s.command, after: s.after) for id, s in planned })
+    expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }
+    emit Announce(msg: PlanDigest(ring, digest: digest))
+  }
+
+  routine compareDigest(from: Node, digest: text) {
+    when from != self and dissenter == None else "there is nothing to learn from it"
+    if first(get(expectedDigests, from) ?? []) == Some(digest) {
+      expectedDigests[from] := drop(expectedDigests[from], 1)
+    } else {
+      dissenter := Some(from)
+      abortTransition("the members have computed different plans")
+      emit PlansDiffer(node: from)
+      arm ringRenewal
+    }
+  }
+
+  on ringRenewal {
+    if dissenter != None { emit RenewRing }
+  }
+}

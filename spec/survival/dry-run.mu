@@ -1,0 +1,46 @@
+/// One transition of a dry run: the plan of `cluster/planner`, executed as in `survival/reaction`.
+
+use cluster/outcomes: AgentResult, isProbe, outcomesOf, runs, sorted
+use cluster/planner: idleInput, planTransition
+use cluster/planner/replanning: Replan, replansAtResult, replansAtStep
+use cluster/steps: StepCommand
+use survival/fencer: Fencer
+use survival/reaction: Plan, TransitionResult, executePlan, historyAt, planWith
+use survival/situation: ClusterState
+
+/// `continues`: the controller plans again by itself. Otherwise the scheduler may still have actions, which wait for the next event.
+type PredictedTransition = { plan: Plan, result: TransitionResult, continues: bool }
+
+fn predictTransition(before: ClusterState, fencer: Fencer): PredictedTransition {
+  let planned = planTransition(idleInput(before.cib))
+  let plan = planWith(planned.steps, planned.transition.work)
+  let result = executePlan(before, plan, fencer)
+  let replans = planned.replans != [] or exists action in result.done: replansOf(action, before, result.cluster) != []
+  return PredictedTransition(plan: plan, result: result, continues: replans or causesEvent(before, result))
+}
+
+/// Whether something has failed, an agent has changed a promotion score, or a node has left.
+fn causesEvent(before: ClusterState, result: TransitionResult): bool =
+  result.failed != {}
+    or result.unanswered != {}
+    or [n.promotions for n in before.cib.nodes] != [n.promotions for n in result.cluster.cib.nodes]
+    or exists action in result.done:
+      action is ShutDownNode(_) or action is FenceNode(_, _) and not action is FenceNode(_, "on")
+
+/// Asks the planner about a successful action, given the states before and after its transition.
+fn replansOf(action: StepCommand, before: ClusterState, after: ClusterState): list<Replan> {
+  if action is RunOperation(h, job) {
+    let history = sorted(historyAt(before, h))
+    let ending = AgentResult(
+      status: 0,
+      code: if isProbe(job) and runs(outcomesOf(history, job)) then 0 else job.expected,
+      at: 0
+    )
+    return replansAtStep(action, history) + replansAtResult(h, job, ending, true, historyAt(after, h), {})
+  }
+  return match action {
+    ClearFailCount(h, _) => replansAtStep(action, historyAt(before, h))
+    DeleteHistory(h, _) => replansAtStep(action, historyAt(before, h))
+    _ => []
+  }
+}
