@@ -20,6 +20,7 @@ import { median } from './figures.ts'
 import { benchLargeModels } from './large-models.ts'
 import { benchLogs } from './logs.ts'
 import { benchMpi } from './mpi.ts'
+import { benchPlans } from './plans.ts'
 import { benchPolicy } from './policy.ts'
 import { benchReductions } from './reductions.ts'
 import { benchReplay } from './replay.ts'
@@ -43,6 +44,7 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   logs: () => benchLogs(line),
   mpi: () => benchMpi(text => void process.stdout.write(`${text}\n`)),
   pacemaker: () => benchBesidePacemaker(line),
+  plans: () => benchPlans(line),
   policy: () => benchPolicy(line),
   'check-cib': () => benchCheckCib(line),
   reductions: async () => benchReductions(text => void process.stdout.write(`${text}\n`)),

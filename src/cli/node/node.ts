@@ -16,6 +16,7 @@ import { startLive } from '../../runtime/node/live.ts'
 import { groupNameError } from '../../runtime/protocol/request.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
+import { whyTooCostly } from '../../runtime/resources/plan-cost.ts'
 import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
@@ -89,6 +90,8 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   if (cib) process.stderr.write(cib.findings)
   const cluster = cib?.cluster && withEncryptedSource(cib.cluster)
   if (cib && !cluster) return misuse
+  const costly = cluster && !stored && (await whyTooCostly(cluster.cib, conf.totem.token))
+  if (costly) return fail(`${options.cib}: ${costly}`, misuse)
   const stack = () => (cluster ? controllerStack(satelliteList !== undefined, watchdog !== undefined) : parentStack())
   const made =
     satelliteList || cluster
@@ -97,7 +100,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
           ...(satelliteList && { Parent: parentConfig(satelliteList) }),
           ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
           ...(cluster && {
-            Controller: { initial: cluster },
+            Controller: { initial: cluster, comparesPlans: true },
             Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
           }),
         })

@@ -5,6 +5,10 @@ interface Timeouts {
   readonly consensus: number
 }
 
+export function timeoutsOf({ stack, contexts }: Node): Timeouts | undefined {
+  return contexts[stack.machines.findIndex(one => one.name === 'Evs')]?.config as Timeouts | undefined
+}
+
 /** The time that a request may take on a stable ring, in milliseconds. */
 export const stableRingMs = 15_000
 
@@ -12,7 +16,7 @@ export const stableRingMs = 15_000
  * How long a request waits for the ring, in milliseconds. The loss of a node takes the token timeout to detect and the consensus timeout to
  * agree on, and the loss of another node meanwhile can repeat both.
  */
-export function patienceOf({ stack, contexts }: Node): number {
-  const totem = contexts[stack.machines.findIndex(one => one.name === 'Evs')]?.config as Timeouts | undefined
+export function patienceOf(node: Node): number {
+  const totem = timeoutsOf(node)
   return stableRingMs + (totem ? 2 * (totem.token + totem.consensus) : 0)
 }

@@ -46,6 +46,8 @@ export interface RequestsOptions {
   readonly state: () => NodeState
   /** How long a request waits for the ring, in milliseconds. */
   readonly patience: () => number
+  /** It bounds the cost of a new CIB's plans. */
+  readonly tokenTimeout?: () => number | undefined
   /** The nodes that corosync.conf currently lists. */
   readonly members: () => readonly Member[]
 }
@@ -59,7 +61,7 @@ const unconfirmed = 'the request was not confirmed by all members, and may still
 
 /** Turns the requests of the control socket into those of `spec/cluster/replication.mu`. */
 export function createRequests(
-  { node, state, members, patience }: RequestsOptions,
+  { node, state, members, patience, tokenTimeout }: RequestsOptions,
   context: ResourceContext,
 ): Requests {
   const { cluster, sendSignal, system } = context
@@ -72,7 +74,7 @@ export function createRequests(
   const replicator = () => machineState(node, state(), 'Replicator')
   const nodes = (partial = true) => membersFor(members(), controller(), { agreed: replicator()?.names, partial })
   const editor = createEditor(
-    { node, state, patience, members: nodes, revise: edit => order('Revise', { edit }), supply },
+    { node, state, patience, tokenTimeout, members: nodes, revise: edit => order('Revise', { edit }), supply },
     context,
   )
 

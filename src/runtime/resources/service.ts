@@ -8,7 +8,7 @@ import type { AgentSystem } from './agents/program.ts'
 import { createExecutor } from './agents/run.ts'
 import { realAgents } from './agents/system.ts'
 import type { Member } from './cluster.ts'
-import { patienceOf } from './patience.ts'
+import { patienceOf, timeoutsOf } from './patience.ts'
 import { createResources, type WithTools } from './resources.ts'
 
 export interface ResourceServiceOptions {
@@ -56,6 +56,7 @@ export function resourceService(
   return createResources({
     node,
     patience: () => patienceOf(configured()),
+    tokenTimeout: () => timeoutsOf(configured())?.token,
     state,
     sendSignal,
     executor,

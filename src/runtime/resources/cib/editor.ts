@@ -12,6 +12,7 @@ import { type ResourceContext, seconds } from '../context.ts'
 import { machineState } from '../machines.ts'
 import { agentMetadata } from '../metadata.ts'
 import { withNodesOf } from '../node-names.ts'
+import { type Pause, whyTooCostly } from '../plan-cost.ts'
 import { listedSatellites, namedSatellites, whyNotAdded, whyNotRemoved } from '../remote/nodes.ts'
 import { replacementOf } from '../replacement.ts'
 import { lostBanWarnings } from './changes.ts'
@@ -61,6 +62,7 @@ interface EditorOptions {
   readonly state: () => NodeState
   /** For how many milliseconds a change is attempted. */
   readonly patience: () => number
+  readonly tokenTimeout?: (() => number | undefined) | undefined
   /** The ring nodes that a new CIB must have, according to the nodelist and the current membership. */
   readonly members: (partial: boolean) => readonly Member[]
   /** Multicasts an `Edit` of `spec/cluster/edits.mu`. It is refused as stale if its base is no longer the current revision. */
@@ -76,7 +78,7 @@ const maxSummaryLength = 200
 const bytesPerEntry = 100
 
 export function createEditor(
-  { node, state, members, patience, revise, supply }: EditorOptions,
+  { node, state, members, patience, tokenTimeout, revise, supply }: EditorOptions,
   { cluster, system, executor }: ResourceContext,
 ): Editor {
   const { clock } = system
@@ -115,17 +117,32 @@ export function createEditor(
     return { ...made, warnings, result, content: rec({ kind: 'Delta', ...delta }), undo, bytes }
   }
 
+  /** Compiling, trying and applying a large CIB each delay the Totem token. The pause lets it circulate in between. */
+  function pacer(): Pause {
+    let began = clock.now()
+    return async () => {
+      if (clock.now() - began <= maxStallMs) return
+      await new Promise<void>(resolve => clock.after(maxStallMs, resolve))
+      began = clock.now()
+    }
+  }
+
+  async function prepare(before: Configuration, request: EditRequest): Promise<ReturnType<typeof propose>> {
+    const pause = pacer()
+    const [made, token] = [propose(before, request), tokenTimeout?.()]
+    const error = 'cluster' in made && token && (await whyTooCostly(made.cluster.cib, token, before.cluster.cib, pause))
+    await pause()
+    return error ? { error } : made
+  }
+
   /** One compare-and-swap. Returns undefined if another writer came first. */
   async function attempt(request: EditRequest): Promise<EditResult | undefined> {
     const before = configuration()
     const epoch = epochOf(before)
     // If the epochs differ, this node's CIB may be the outdated one. An empty change is sent through the ring to find that out.
     const outdated = (request.epoch ?? epoch) !== epoch
-    const began = clock.now()
-    const proposal = outdated ? unchanged : propose(before, request)
+    const proposal = outdated ? unchanged : await prepare(before, request)
     if ('error' in proposal) return proposal
-    // Compiling a large CIB has delayed the Totem token, and applying it will do so again. Let the token circulate in between.
-    if (clock.now() - began > maxStallMs) await new Promise<void>(resolve => clock.after(maxStallMs, resolve))
     const { content, changed, undo, warnings, bytes } = proposal
     const summary = printable(request.summary).slice(0, maxSummaryLength)
     const remark = rec({ at: seconds(clock), summary, undo, bytes: undo.length })
@@ -160,7 +177,7 @@ export function createEditor(
     current: () => exported(configuration()),
     preview: async request => {
       const epoch = epochOf(configuration())
-      const made = (request.epoch ?? epoch) === epoch ? propose(configuration(), request) : stale(request, epoch)
+      const made = (request.epoch ?? epoch) === epoch ? await prepare(configuration(), request) : stale(request, epoch)
       if ('error' in made) return made
       const reloads = 'cluster' in made ? await reloadsBetween(cluster(), made.cluster, made.changed, metadataOf) : []
       const root = 'cluster' in made ? withNodesFrom(made.cluster, made.result) : made.result
