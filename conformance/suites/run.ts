@@ -147,9 +147,9 @@ const daemons = [
   'listeners',
 ]
 
-/** These suites build a machine image or take long, and run only when they are named. */
+/** These suites need a machine image or take long, and run only when they are named. */
 const byNameOnly = [
-  ...['guests', 'injected-live', 'histories-live', 'sequences-live', 'soak'],
+  ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
 ]
 

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
-import { appendFileSync, cpSync, mkdirSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, mkdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
@@ -10,9 +10,15 @@ import { addressOf, Bridge } from '../bridge.ts'
 import { Host, localFolders } from './host.ts'
 import type { Sample } from './observer.ts'
 import { PowerSwitch } from './power.ts'
+import { chosenRelease, debian13Root, type Release } from './release.ts'
 import { StandInWatchdog } from './watchdog.ts'
 
 let handlesSignals = false
+
+interface LabOptions {
+  readonly observed?: boolean
+  readonly release?: Release | undefined
+}
 
 /** Hosts on a bridge, with a power switch and an observer. Any number of labs can run at once. */
 export class Lab {
@@ -25,13 +31,14 @@ export class Lab {
   readonly #observer: ChildProcess | undefined
   readonly #watchdogs: StandInWatchdog[] = []
 
-  constructor(folder: string, nodes: number, { observed } = { observed: true }) {
+  constructor(folder: string, nodes: number, { observed = true, release = chosenRelease }: LabOptions = {}) {
     exitOnSignals()
     this.folder = folder
     // Copies, since the lower layer of an overlay must not change while it is mounted.
     for (const name of ['init', 'sbin', 'ocf'])
       cpSync(path.join(packageRoot(), 'conformance/lab/hosts', name), path.join(folder, name), { recursive: true })
     for (const name of localFolders) mkdirSync(path.join(folder, 'mount-points', name), { recursive: true })
+    if (release === 13) this.#useRoot(debian13Root)
     this.bridge = new Bridge()
     this.hosts = Array.from({ length: nodes }, (_, i) => new Host(i + 1, folder, this.bridge))
     this.power = new PowerSwitch(path.join(folder, 'power'), this.hosts, text => this.log(text))
@@ -81,6 +88,14 @@ export class Lab {
     for (const one of this.#watchdogs) one.close()
     await Promise.all(this.hosts.map(host => host.powerOff()))
     this.bridge.remove()
+  }
+
+  /** The hosts keep Node.js and the checkout, which the other /usr would hide. */
+  #useRoot(root: string): void {
+    symlinkSync(root, path.join(this.folder, 'root'))
+    const lent = [process.execPath, packageRoot()].filter(file => file.startsWith('/usr/'))
+    for (const file of lent) this.write(`mount-points${file}${statSync(file).isDirectory() ? '/.keep' : ''}`, '')
+    this.write('lent', lent.map(file => `${file}\n`).join(''))
   }
 
   #observe(): ChildProcess {

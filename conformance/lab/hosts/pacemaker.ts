@@ -3,7 +3,7 @@ import { firstCib, type Stack, type Status } from './stack.ts'
 
 const stored = '/var/lib/pacemaker/cib/cib.xml'
 
-/** The corosync and Pacemaker that are installed on this machine. */
+/** The corosync and Pacemaker of the hosts' release. */
 export const pacemaker: Stack = {
   kind: 'pacemaker',
   name: 'pacemaker',

@@ -70,7 +70,7 @@ export const history: Play = async (side, driver, random, folder) => {
 }
 
 function load(side: Side, random: Random): Promise<void> {
-  const { trees, ...cib } = drawCib(random)
+  const { trees, ...cib } = drawCib(random, 2)
   return side.perform(loading(cib))
 }
 

@@ -20,39 +20,6 @@ export const accepted: readonly Accepted[] = [
     covers: ({ ours, theirs }) => ours.report !== undefined && theirs.report === undefined,
   },
   {
-    name: 'Pacemaker restarts an instance that it renumbers',
-    covers: difference => {
-      const isRenumbered = ({ resource, host, ours, theirs }: Actions): boolean =>
-        addsRestart(theirs, ours) && decided(difference, `(Move|Stop) ${resource}:\\d+ \\( (\\w+ )?${host} `)
-      return difference.converged && explains(difference, isRenumbered)
-    },
-  },
-  {
-    name: 'Pacemaker replaces a failed instance with a healthy one',
-    covers: difference =>
-      /^(?:crash|failing monitor): missing stop$/.test(difference.kind) &&
-      countsAlike(difference) &&
-      difference.theirs.decisions.some(text => {
-        const [, resource, failedOn] = /^Recover (\w+):\d+ \( (?:\w+ )?(\w+) -> /.exec(text) ?? []
-        return (
-          decided(difference, `Move ${resource}:\\d+ \\( .* -> (\\w+ )?${failedOn} `) &&
-          explains(difference, one => one.resource === resource && one.ours === '')
-        )
-      }),
-  },
-  {
-    name: 'Pacemaker moves an instance of a cloned group to a node that has one',
-    covers: difference =>
-      countsAlike(difference) &&
-      differingActions(difference).some(
-        ({ resource, host, ours, theirs }) =>
-          ours === '' &&
-          theirs === 'start' &&
-          difference.ours.placement.get(`${resource} on ${host}`) === 'started' &&
-          decided(difference, `Move ${resource}:\\d+ \\( \\w+ -> ${host} `),
-      ),
-  },
-  {
     name: 'Pacemaker restarts resources for a reloadable parameter',
     covers: difference => {
       const { kind, scenario, ours } = difference
@@ -78,14 +45,6 @@ export const accepted: readonly Accepted[] = [
       /^(?:refresh|cleanup) of .*: missing (?:stop|demote)$/.test(difference.kind) &&
       countsAlike(difference) &&
       differingActions(difference).every(one => isRestartedDependent(difference, one) || isUndone(difference, one)),
-  },
-  {
-    name: 'Pacemaker moves a healthy instance after a cleanup',
-    covers: difference =>
-      /^(?:refresh|cleanup) of .*: missing stop$/.test(difference.kind) &&
-      difference.ours.actions.size === 0 &&
-      countsAlike(difference) &&
-      explains(difference, ({ resource }) => decided(difference, `Move ${resource}:\\d+ `)),
   },
   {
     name: 'Pacemaker places a resource again in the middle of its recovery',
@@ -131,31 +90,6 @@ export const accepted: readonly Accepted[] = [
         explains(difference, isMoved)
       )
     },
-  },
-  {
-    name: 'Pacemaker lets an unmanaged group pull an optional primary',
-    covers: difference =>
-      /^(?:unmanage|resource maintenance): missing (?:stop|demote)$/.test(difference.kind) &&
-      difference.ours.actions.size === 0 &&
-      countsAlike(difference) &&
-      colocations(difference).some(xml => / rsc="g\d".* score="-?\d/.test(xml)),
-  },
-  {
-    name: 'Pacemaker lets a failed member of a group move an optional primary',
-    covers: difference =>
-      /^(?:crash|failing monitor): missing stop$/.test(difference.kind) &&
-      countsAlike(difference) &&
-      colocations(difference).some(xml => / rsc="g\d".* score="\d/.test(xml)) &&
-      differingActions(difference).some(
-        ({ resource, host, ours }) => ours === '' && decided(difference, `Move ${resource} \\( ${host} `),
-      ),
-  },
-  {
-    name: 'Pacemaker applies an optional colocation before a mandatory one',
-    covers: difference =>
-      difference.kind === 'new constraint: extra start' &&
-      countsAlike(difference) &&
-      [/ score="INFINITY"/, / score="-\d/].every(score => colocations(difference).some(xml => score.test(xml))),
   },
   {
     name: 'Pacemaker refuses to move or ban an unmanaged group',
@@ -314,19 +248,6 @@ function isRestartedDependent(difference: Difference, { resource, ours }: Action
 function isUndone(difference: Difference, { resource, host, ours, theirs }: Actions): boolean {
   const restores = { 'stop start': 'Start', 'demote promote': 'Promote' }[theirs]
   return ours === '' && restores !== undefined && decided(difference, `${restores} ${resource}\\b.* ${host} \\)`)
-}
-
-/** Whether `longer` is `shorter` with one restart added. */
-function addsRestart(longer: string, shorter: string): boolean {
-  return [/ ?stop start/, /demote stop start promote/].some(
-    restart => restart.test(longer) && longer.replace(restart, '').trim() === shorter,
-  )
-}
-
-/** The XML of the colocations in the CIB, and of those that steps have added. */
-function colocations({ scenario }: Difference): readonly string[] {
-  const added = scenario.steps.flatMap(step => (step.do === 'command' ? step.words : []))
-  return [...scenario.constraints, ...added].filter(xml => xml.startsWith('<rsc_colocation '))
 }
 
 function countsAlike({ lines }: Difference): boolean {

@@ -8,10 +8,7 @@ export interface Tree {
   readonly primitives: readonly string[]
   readonly cloned: boolean
   readonly promotable: boolean
-  /**
-   * A clone with an instance on every node, which prefers no node, and with which nothing is colocated. Any other clone has a stickiness
-   * above its scores, or Pacemaker 2.1.5 would swap its instances between nodes, sometimes endlessly.
-   */
+  /** A clone with an instance on every node, which prefers no node, and with which nothing is colocated. */
   readonly indifferent: boolean
   /** The node attribute that the agent of its first primitive writes, if any. */
   readonly writes: string | undefined
@@ -22,14 +19,20 @@ export interface DrawnCib extends Omit<Scenario, 'seed' | 'steps'> {
   readonly trees: readonly Tree[]
 }
 
+/**
+ * The major version of Pacemaker that is to run a CIB. Version 2 swaps the instances of a clone whose stickiness is below its scores,
+ * sometimes endlessly. It also weighs the colocations of groups differently, so those cases are drawn only for version 3.
+ */
+type Version = 2 | 3
+
 const shapes = ['primitive', 'group', 'group', 'clone', 'promotable', 'promotable', 'cloned group'] as const
 
 /** Draws two or three resources and their constraints. Every resource ranks the nodes, so that no placement rests on a tie. */
-export function drawCib(random: Random): DrawnCib {
+export function drawCib(random: Random, version: Version): DrawnCib {
   const trees: Tree[] = []
   for (let count = random.between(2, 3); trees.length < count; ) {
     const shape = random.pick(trees.length === 0 ? shapes : (['primitive', 'primitive', 'group', 'clone'] as const))
-    trees.push(drawTree(random, shape, trees.length + 1, trees.flatMap(one => one.primitives).length))
+    trees.push(drawTree(random, shape, trees.length + 1, trees.flatMap(one => one.primitives).length, version))
   }
   const scored = trees.filter(one => one.promotable && one.writes === undefined)
   const scores = shuffled(random, [1000, 2000, 4000])
@@ -40,7 +43,9 @@ export function drawCib(random: Random): DrawnCib {
     resources: trees.map(one => one.xml),
     constraints: [
       ...trees.flatMap((tree, at) => (tree.indifferent ? [] : preferences(random, tree.id, at))),
-      ...trees.flatMap((tree, at) => (at > 0 ? dependencies(random, tree, random.pick(trees.slice(0, at))) : [])),
+      ...trees.flatMap((tree, at) =>
+        at > 0 ? dependencies(random, tree, random.pick(trees.slice(0, at)), version) : [],
+      ),
     ],
     defaults: { 'resource-stickiness': random.pick([0, 0, 1, 500, 500]) },
     options: random.chance(0.15) ? { 'start-failure-is-fatal': false } : {},
@@ -48,7 +53,13 @@ export function drawCib(random: Random): DrawnCib {
   }
 }
 
-function drawTree(random: Random, shape: (typeof shapes)[number], number: number, used: number): Tree {
+function drawTree(
+  random: Random,
+  shape: (typeof shapes)[number],
+  number: number,
+  used: number,
+  version: Version,
+): Tree {
   const size = shape === 'group' ? random.between(2, number === 1 ? 3 : 2) : shape === 'cloned group' ? 2 : 1
   const primitives = Array.from({ length: size }, (_, at) => `p${used + at + 1}`)
   const promotable = shape === 'promotable'
@@ -59,12 +70,14 @@ function drawTree(random: Random, shape: (typeof shapes)[number], number: number
   )
   const inner = size > 1 ? group(`g${number}`, ...members) : members.join('')
   const indifferent = cloned && random.chance(0.3)
+  const sticks = !indifferent && (version === 2 || random.chance(0.5))
   const meta = {
-    ...(!indifferent && { 'resource-stickiness': 400 }),
+    ...(sticks && { 'resource-stickiness': 400 }),
     ...(promotable && { promotable }),
     ...(random.chance(0.5) && { interleave: true }),
     // If a node is free, promotion scores also place the instances.
-    ...(!indifferent && random.chance(0.25) && { 'clone-max': 2, ...(promotable && { 'resource-stickiness': 5000 }) }),
+    ...(!indifferent &&
+      random.chance(0.25) && { 'clone-max': 2, ...(promotable && sticks && { 'resource-stickiness': 5000 }) }),
   }
   const id = cloned ? `c${number}` : size > 1 ? `g${number}` : `p${used + 1}`
   return { id, primitives, cloned, promotable, indifferent, writes, xml: cloned ? clone(id, inner, meta) : inner }
@@ -103,18 +116,20 @@ export function preferences(random: Random, rsc: string, rank: number): string[]
     .map((node, at) => element('rsc_location', { id: `${rsc}-on-${node}`, rsc, node, score: unit * (at + 1) }))
 }
 
-function dependencies(random: Random, dependent: Tree, primary: Tree): string[] {
+function dependencies(random: Random, dependent: Tree, primary: Tree, version: Version): string[] {
   const needsAttribute = primary.writes?.startsWith('up-') && primary.cloned && random.chance(0.7)
   const order = random.chance(0.7) ? [drawOrder(random, dependent, primary, 'order')] : []
   const colocation =
-    random.chance(0.55) && mayColocate(dependent, primary) ? [drawColocation(random, dependent, primary, 'with')] : []
+    random.chance(0.55) && mayColocate(dependent, primary)
+      ? [drawColocation(random, dependent, primary, 'with', version)]
+      : []
   const mandatory = element('rsc_order', {
     id: `order-${dependent.id}-${primary.id}`,
     first: primary.id,
     then: dependent.id,
   })
   return [
-    ...(colocation.some(needsOrder) ? [mandatory] : order),
+    ...(version === 2 && colocation.some(needsOrder) ? [mandatory] : order),
     ...colocation,
     ...(needsAttribute ? [banUnless(dependent.id, primary.writes ?? '')] : []),
   ]
@@ -124,7 +139,7 @@ function dependencies(random: Random, dependent: Tree, primary: Tree): string[] 
  * Whether a constraint is a mandatory colocation with a group. If a blocked member keeps the whole group down, Pacemaker 3 and Muster stop
  * the dependent, and Pacemaker 2.1.5 does so only for an ordering.
  */
-export function needsOrder(constraint: string): boolean {
+function needsOrder(constraint: string): boolean {
   return /with-rsc="g\d" score="INFINITY"/.test(constraint)
 }
 
@@ -144,9 +159,15 @@ export function drawOrder(random: Random, dependent: Tree, primary: Tree, name: 
   })
 }
 
-export function drawColocation(random: Random, dependent: Tree, primary: Tree, name: string): string {
+export function drawColocation(
+  random: Random,
+  dependent: Tree,
+  primary: Tree,
+  name: string,
+  version: Version = 3,
+): string {
   // Pacemaker 2.1.5 weighs a negative score without the later members of a dependent group, and without what depends on that group.
-  const apart = primary.cloned || dependent.primitives.length > 1 ? [] : ['-INFINITY', -307]
+  const apart = primary.cloned || (version === 2 && dependent.primitives.length > 1) ? [] : ['-INFINITY', -307]
   return element('rsc_colocation', {
     id: `${name}-${dependent.id}-${primary.id}`,
     rsc: dependent.id,

@@ -12,7 +12,7 @@ const maxDepth = 2
  */
 export function drawScenario(seed: number): Scenario {
   const random = generator(seed)
-  const { trees, ...cib } = drawCib(random)
+  const { trees, ...cib } = drawCib(random, 3)
   const steps: Step[] = []
   while (steps.length < leastSteps) steps.push(...drawBlock(drawSubject(random, trees), 0, false))
   return { seed, ...cib, steps }

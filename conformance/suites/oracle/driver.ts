@@ -3,11 +3,13 @@ import type { Exit } from '../../lab/command.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { isSettled, muster, toolOverSocket } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
+import type { Release } from '../../lab/hosts/release.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
 
 /** The cheapest ways to command and to watch a stack. A driver serves one lab. */
 export interface Driver {
   readonly stack: Stack
+  readonly release?: Release | undefined
   /** The file in /var/log in which the stack logs its activity. */
   readonly log: string
   /** Receives every new line of that file, and returns the decision of the scheduler that it reports, if any. */
@@ -27,10 +29,11 @@ export function musterDriver(checkout: string): Driver {
 }
 
 /** Takes the state of each controller from its log, which costs no process. */
-export function pacemakerDriver(): Driver {
+export function pacemakerDriver(release?: Release): Driver {
   const states = new Map<Host, string>()
   return {
     stack: pacemaker,
+    release,
     log: 'pacemaker/pacemaker.log',
     reads: (host, line) => {
       const state = /State transition \w+ -> (\w+)/.exec(line)?.[1]

@@ -6,7 +6,6 @@ import {
   drawOrder,
   drawPrimitive,
   mayColocate,
-  needsOrder,
   preferences,
   shuffled,
   type Tree,
@@ -37,8 +36,8 @@ const nodesReturn: Step = { kind: 'node return', do: 'return' }
 
 /** These keep the cluster from acting on a resource. */
 export const holds: Moves = [
-  [3, subject => meta(holdable(subject), 'is-managed', 'false', 'unmanage', 'manage')],
-  [2, subject => meta(holdable(subject), 'maintenance', 'true', 'resource maintenance', 'end of resource maintenance')],
+  [3, ({ resource }) => meta(resource, 'is-managed', 'false', 'unmanage', 'manage')],
+  [2, ({ resource }) => meta(resource, 'maintenance', 'true', 'resource maintenance', 'end of resource maintenance')],
   [2, () => attribute('maintenance-mode', ['-n', 'maintenance-mode'], 'true')],
   [1, ({ node }) => attribute('node maintenance', ['-N', node, '-n', 'maintenance'], 'true')],
 ]
@@ -72,11 +71,6 @@ export const others: Moves = [
   [1, ({ primitive, node }) => ({ steps: [onResource('--fail', primitive, '--fail', '-N', node)] })],
   [1, ({ node }) => ({ steps: [{ kind: 'node loss', do: 'lose', host: node }], undo: [nodesReturn] })],
 ]
-
-/** Pacemaker 2.1.5 stops and starts healthy instances of a cloned group after one member alone was in maintenance. */
-function holdable({ tree, resource }: Subject): string {
-  return tree.cloned && tree.primitives.length > 1 ? tree.id : resource
-}
 
 function command(kind: string, ...words: readonly string[]): Step {
   return { kind, do: 'command', words }
@@ -182,7 +176,7 @@ function placement({ random, tree, resource, node }: Subject): Move {
 /** `clone-max` is never lowered, since which instance is left would depend on how Pacemaker happens to number them. */
 function otherMeta({ random, tree, resource }: Subject): Move {
   const [id = '', name = '', value = ''] = random.pick([
-    [resource, 'resource-stickiness', random.pick([tree.cloned ? '600' : '0', '700', 'INFINITY'])],
+    [resource, 'resource-stickiness', random.pick(['0', '700', 'INFINITY'])],
     [resource, 'priority', '10'],
     [resource, 'multiple-active', random.pick(['block', 'stop_only'])],
     [resource, 'critical', 'false'],
@@ -259,7 +253,6 @@ function addedConstraint({ random, trees }: Subject): Move {
   const [primary, dependent] = [trees[0], trees.at(-1)] as [Tree, Tree]
   const colocates = random.chance(0.6) && mayColocate(dependent, primary)
   const xml = (colocates ? drawColocation : drawOrder)(random, dependent, primary, 'added')
-  if (needsOrder(xml)) return { steps: [] }
   return {
     steps: [create('new constraint', 'constraints', xml)],
     undo: [remove('removed constraint', 'constraints', xml)],

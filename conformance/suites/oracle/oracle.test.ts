@@ -51,7 +51,7 @@ function isAccepted(step: string, ours: Observation, theirs: Observation): boole
 
 test('a restart that Muster lacks is accepted only with its cause in the log of Pacemaker', () => {
   const because = (decision: string): Observation => ({ ...restart, decisions: [decision] })
-  expect(isAccepted('node loss', observation(), because('Move p1:0 ( op1 -> op3 )'))).toBe(true)
+  expect(isAccepted('cleanup of all', observation(), because('Restart p1 ( op1 ) due to required p2 start'))).toBe(true)
   expect(isAccepted('node loss', observation(), because('Restart p1:0 ( op1 ) due to required p2 start'))).toBe(false)
   for (const step of ['parameter', 'reloadable parameter', 'cleanup of all'])
     expect(isAccepted(step, observation(), because('Restart p1 ( op1 ) due to resource definition change'))).toBe(false)

@@ -67,7 +67,7 @@ export class Pair {
     const folder = `${this.#folder}-${++this.#builds}`
     this.#sides = [
       new Side(path.join(folder, 'muster'), musterDriver(this.#checkout)),
-      new Side(path.join(folder, 'pacemaker'), pacemakerDriver()),
+      new Side(path.join(folder, 'pacemaker'), pacemakerDriver(13)),
     ]
     await Promise.all(this.#sides.map(side => side.start()))
     return this.#sides

@@ -29,7 +29,9 @@ export function readReport(xml: string): Report | undefined {
 
 /** The fail count of each operation, from the status section of the CIB. */
 export function readFailCounts(xml: string): ReadonlyMap<string, string> {
-  const states = childrenOf(readXml(xml, 'status').root, 'node_state').filter(one => one.attributes.crmd === 'online')
+  // Pacemaker 3 writes the time at which the controller has joined, or 0.
+  const isOnline = ({ attributes }: Element): boolean => /^(?:online|[1-9])/.test(attributes.crmd ?? '')
+  const states = childrenOf(readXml(xml, 'status').root, 'node_state').filter(isOnline)
   const counts = states.flatMap(state =>
     childrenOf(within(state, 'transient_attributes', 'instance_attributes'), 'nvpair').flatMap(({ attributes: a }) => {
       const [, operation] = /^fail-count-(.*)/.exec(a.name ?? '') ?? []

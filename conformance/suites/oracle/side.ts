@@ -40,7 +40,7 @@ export class Side {
   readonly #stoppedOn = new Map<string, Host>()
 
   constructor(folder: string, driver: Driver) {
-    this.#lab = new Lab(folder, hostNames.length, { observed: false })
+    this.#lab = new Lab(folder, hostNames.length, { observed: false, release: driver.release })
     this.#driver = driver
     this.#logs = new Map(this.#lab.hosts.map(host => [host, follow(host.disk(`log/${driver.log}`))]))
     this.#newCalls = follow(path.join(folder, 'calls'))

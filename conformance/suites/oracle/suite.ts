@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { packageRoot } from '../../../src/specs/load.ts'
+import { obstacleToRelease } from '../../lab/hosts/release.ts'
 import { cannotRun, inLabs, obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { acceptedAs } from './accepted.ts'
@@ -47,9 +48,9 @@ const lateSteps = 300
 const quietMs = 250
 const replayQuietMs = 600
 
-/** Plays random CIBs and steps on Muster and on Pacemaker, and compares the outcome of every step. */
+/** Plays random CIBs and steps on Muster and on Pacemaker 3, and compares the outcome of every step. */
 export async function oracle(): Promise<SuiteResult> {
-  const obstacle = obstacleTo()
+  const obstacle = obstacleTo() ?? obstacleToRelease(13)
   if (obstacle !== undefined) return (process.env.CI ? cannotRun : skipped)('oracle', obstacle)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-oracle-'))
   const tally: Tally = { steps: 0, scenarios: 0, findings: new Map(), unrepeated: [] }

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { packageRoot } from '../../../src/specs/load.ts'
 import { muster, withoutPacemaker } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
+import { chosenRelease, obstacleToRelease } from '../../lab/hosts/release.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
 import { missingForNamespaces } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
@@ -88,7 +89,7 @@ export function obstacleTo(more: typeof packages = {}): string | undefined {
   const missing = Object.entries({ ...packages, ...more }).flatMap(([name, file]) => (existsSync(file) ? [] : [name]))
   return missing.length > 0
     ? `not installed: ${missing.join(', ')}`
-    : missingForNamespaces('unshare', 'nsenter', 'setpriv')
+    : (missingForNamespaces('unshare', 'nsenter', 'setpriv') ?? obstacleToRelease(chosenRelease))
 }
 
 function planOf({ scenarios, compared }: LabSuite, stacks: readonly Stack[], names: readonly string[]): readonly Run[] {

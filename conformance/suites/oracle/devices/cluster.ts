@@ -19,7 +19,7 @@ export class DeviceCluster {
   readonly #newCalls: () => readonly string[]
 
   constructor(folder: string, driver: Driver, scenarios: readonly DeviceScenario[]) {
-    this.#lab = new Lab(folder, hostNames.length + 1, { observed: false })
+    this.#lab = new Lab(folder, hostNames.length + 1, { observed: false, release: driver.release })
     this.#driver = driver
     this.#hosts = this.#lab.hosts.slice(0, hostNames.length)
     this.#newCalls = follow(path.join(folder, 'fence-calls'))

@@ -19,7 +19,7 @@ export interface DeviceResult {
 export async function playDevices(seeds: readonly number[], folder: string, checkout: string): Promise<DeviceResult> {
   if (seeds.length === 0) return { failures: [], told: [] }
   const scenarios = seeds.map(drawDevices)
-  const clusters = [musterDriver(checkout), pacemakerDriver()].map(
+  const clusters = [musterDriver(checkout), pacemakerDriver(13)].map(
     driver => new DeviceCluster(path.join(folder, `devices-${driver.stack.name}`), driver, scenarios),
   )
   const outcomes = new Map(clusters.map(one => [one, [] as (readonly Outcome[])[]]))
