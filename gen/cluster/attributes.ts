@@ -111,10 +111,20 @@ export type AttributeUpdated = Rec & {
   readonly result: UpdateResult
 }
 
-/** `since` is the incarnation of the node for which the update is meant. (spec/cluster/attributes.mu:31) */
+/**
+ * Requests an update for an offline node, as Pacemaker's tools allow it. Only queries see the value, and only until that node joins.
+ * (spec/cluster/attributes.mu:25)
+ */
+export type UpdateOfflineAttribute = Rec & {
+  readonly kind: 'UpdateOfflineAttribute'
+  readonly id: number
+  readonly update: AttributeUpdate
+}
+
+/** `since` is the incarnation of the node for which the update is meant. (spec/cluster/attributes.mu:36) */
 export type PendingUpdate = Rec & { readonly update: AttributeUpdate; readonly since: number }
 
-/** spec/cluster/attributes.mu:32 */
+/** spec/cluster/attributes.mu:37 */
 export type DeliveredUpdate = Rec & { readonly from: NodeId; readonly id: number; readonly pending: PendingUpdate }
 
 export const UpdateResultShape: EnumShape = {
@@ -140,6 +150,13 @@ export const AttributeUpdatedShape: RecordShape = {
   name: 'AttributeUpdated',
   tag: true,
   fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'result', shape: UpdateResultShape }],
+}
+
+export const UpdateOfflineAttributeShape: RecordShape = {
+  kind: 'record',
+  name: 'UpdateOfflineAttribute',
+  tag: true,
+  fields: [{ name: 'id', shape: { kind: 'int' } }, { name: 'update', shape: AttributeUpdateShape }],
 }
 
 export const PendingUpdateShape: RecordShape = {
@@ -173,6 +190,11 @@ const AttributeSet$ = maker<CibWord>('kind', 'ring', 'id', 'update', 'since')
 const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'dampen')
 const AttributesAre$ = maker<AttributesAre>('kind', 'written')
 
+/**
+ * The `since` of such an update. No member has this incarnation, so a member of an earlier release ignores the update.
+ */
+export const whileOffline: number = -1
+
 /** The limit on the updates of one node that the ring has not ordered yet. */
 export const mostPendingUpdates: number = 10000
 
@@ -191,6 +213,8 @@ export interface AttributesState {
   readonly holders: SortedSet<NodeId>
   /** The attributes, by node and name. */
   readonly table: SortedMap<NodeId, SortedMap<string, NodeAttribute>>
+  /** The attributes that members have set for offline nodes. A member that has joined since then lacks them. */
+  readonly ofOffline: SortedMap<NodeId, SortedMap<string, NodeAttribute>>
   /** The `since` of each member (see `AttributeSnapshot`). */
   readonly incarnations: SortedMap<NodeId, number>
   /** For each node, the sequence number of the last ring that it shared with this node. */
@@ -220,6 +244,7 @@ function fresh({ self }: AttributesGiven): AttributesState {
     attributeRing: Ring$({ rep: self, seq: 0 }),
     holders: emptySet<NodeId>(),
     table: mapOf<NodeId, SortedMap<string, NodeAttribute>>([[self, emptyMap<string, NodeAttribute>()]]),
+    ofOffline: emptyMap<NodeId, SortedMap<string, NodeAttribute>>(),
     incarnations: mapOf<NodeId, number>([[self, 0]]),
     lastShared: emptyMap<NodeId, number>(),
     lastFenced: emptyMap<NodeId, number>(),
@@ -237,6 +262,7 @@ function copy(state: AttributesState): Open<AttributesState> {
     attributeRing: state.attributeRing,
     holders: state.holders,
     table: state.table,
+    ofOffline: state.ofOffline,
     incarnations: state.incarnations,
     lastShared: state.lastShared,
     lastFenced: state.lastFenced,
@@ -262,63 +288,65 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
     ))
     .with('Obey', () => (x, { body }) => onObey(x, body as Obey))
     .with('UpdateAttribute', () => (x, { body }) => onUpdateAttribute(x, body as UpdateAttribute))
+    .with('UpdateOfflineAttribute', () => (x, { body }) => onUpdateOfflineAttribute(x, body as UpdateOfflineAttribute))
     .with('dampening', () => (x, { body }) => onDampening(x, body as Dampening))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/attributes.mu:62 */
+/** spec/cluster/attributes.mu:69 */
 function onTransitional(x: AttributesWork): void {
-  x.become(29, 'Suspended')
+  x.become(31, 'Suspended')
 }
 
-/** spec/cluster/attributes.mu:63 */
+/** spec/cluster/attributes.mu:70 */
 function onRegular(x: AttributesWork, { ring, members }: Regular): void {
   const { self, state } = x
-  x.become(30, 'Suspended')
-  state.early = x.wrote(31, List.of<DeliveredUpdate>())
-  state.attributeRing = x.wrote(32, ring)
-  state.holders = x.wrote(33, members)
-  state.snapshots = x.wrote(34, emptyMap<NodeId, AttributeSnapshot>())
+  x.become(32, 'Suspended')
+  state.early = x.wrote(33, List.of<DeliveredUpdate>())
+  state.attributeRing = x.wrote(34, ring)
+  state.holders = x.wrote(35, members)
+  state.ofOffline = x.wrote(36, dropKeys(state.ofOffline, members))
+  state.snapshots = x.wrote(37, emptyMap<NodeId, AttributeSnapshot>())
   state.lastShared = x.wrote(
-    35,
+    38,
     merge(state.lastShared, mapOf<NodeId, number>(members.items.map(n => [n, ring.seq] as const))),
   )
-  if (x.asked(36, valueAt(state.incarnations, self, '72:8') === 0 && size(members) > 1)) {
-    state.incarnations = x.wrote(37, put(state.incarnations, self, ring.seq))
+  if (x.asked(39, valueAt(state.incarnations, self, '80:8') === 0 && size(members) > 1)) {
+    state.incarnations = x.wrote(40, put(state.incarnations, self, ring.seq))
   }
 }
 
 /**
  * This machine is below the controller in the stack, so each member sends its snapshot and its undelivered updates before its
  * status report. The first transition of the ring therefore sees every value that an agent has set before its result.
- * (spec/cluster/attributes.mu:77)
+ * (spec/cluster/attributes.mu:85)
  */
 function onSynchronized(x: AttributesWork): void {
   const { self, state } = x
   const snapshot = AttributeSnapshot$({
-    since: valueAt(state.incarnations, self, '78:45'),
-    attributes: valueAt(state.table, self, '78:77'),
+    since: valueAt(state.incarnations, self, '86:45'),
+    attributes: valueAt(state.table, self, '86:77'),
     fenced: state.lastFenced,
   })
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributesOf$({ kind: 'AttributesOf', ring: state.attributeRing, snapshot }),
   }))
-  x.become(38, 'Collecting')
+  x.become(41, 'Collecting')
   for (const [id, p] of pairs(state.updates)) {
     submit(x, id, p)
   }
 }
 
-/** spec/cluster/attributes.mu:106 */
+/** spec/cluster/attributes.mu:114 */
 function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
     if (msg.kind === 'AttributesOf') {
       const { ring, snapshot } = msg
-      if (x.asked(39, same(ring, state.attributeRing))) {
-        state.snapshots = x.wrote(40, put(state.snapshots, from2, snapshot))
-        if (x.asked(41, subset(state.holders, keysOf(state.snapshots)))) {
+      if (x.asked(42, same(ring, state.attributeRing))) {
+        state.snapshots = x.wrote(43, put(state.snapshots, from2, snapshot))
+        if (x.asked(44, subset(state.holders, keysOf(state.snapshots)))) {
           mergeOfAttributes(x)
         }
         break matched
@@ -326,26 +354,26 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'AttributeSet') {
       const { ring: ring2, id, update, since } = msg
-      if (x.asked(42, same(ring2, state.attributeRing))) {
+      if (x.asked(45, same(ring2, state.attributeRing))) {
         const one = DeliveredUpdate$({ from: from2, id, pending: PendingUpdate$({ update, since }) })
-        if (x.asked(43, size(state.snapshots) === 0)) {
+        if (x.asked(46, size(state.snapshots) === 0)) {
           deliver(x, one)
         } else {
-          state.early = x.wrote(44, append(state.early, one))
+          state.early = x.wrote(47, append(state.early, one))
         }
         break matched
       }
     }
     if (msg.kind === 'AttributeFlush') {
       const { ring: ring3, name: name2 } = msg
-      if (x.asked(45, same(ring3, state.attributeRing))) {
+      if (x.asked(48, same(ring3, state.attributeRing))) {
         flush(x, name2)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(46, done2)) {
+      if (x.asked(49, done2)) {
         noteFenced(x, node)
         break matched
       }
@@ -357,18 +385,18 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
   }
 }
 
-/** spec/cluster/attributes.mu:122 */
+/** spec/cluster/attributes.mu:130 */
 function onObey(x: AttributesWork, { order }: Obey): void {
   const { state } = x
-  if (!x.asked(47, order.kind === 'ConfirmFenced')) return x.refuse(47) // the input does not report a fenced node
+  if (!x.asked(50, order.kind === 'ConfirmFenced')) return x.refuse(50) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node } = order
-    if (!x.asked(48, !has(state.holders, node))) return x.refuse(48) // the input does not report a fenced node
+    if (!x.asked(51, !has(state.holders, node))) return x.refuse(51) // the input does not report a fenced node
     noteFenced(x, node)
   } else {}
 }
 
-/** spec/cluster/attributes.mu:138 */
+/** spec/cluster/attributes.mu:146 */
 function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
   const { state } = x
   const known = get(visible(x), update.node)
@@ -379,21 +407,36 @@ function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): 
         ? 'TooMany'
         : size(state.updates) >= mostPendingUpdates ? 'Congested' : 'Updated') as UpdateResult
   x.emit(AttributeUpdated$({ kind: 'AttributeUpdated', id, result }))
-  if (!x.asked(49, result === 'Updated')) return x.refuse(49) // the update is refused
+  if (!x.asked(52, result === 'Updated')) return x.refuse(52) // the update is refused
   state.updates = x.wrote(
-    50,
-    put(state.updates, id, PendingUpdate$({ update, since: valueAt(state.incarnations, update.node, '147:57') })),
+    53,
+    put(state.updates, id, PendingUpdate$({ update, since: valueAt(state.incarnations, update.node, '155:57') })),
   )
-  if (x.asked(51, state.phase !== 'Suspended')) {
-    submit(x, id, valueAt(state.updates, id, '148:40'))
+  if (x.asked(54, state.phase !== 'Suspended')) {
+    submit(x, id, valueAt(state.updates, id, '156:40'))
   }
 }
 
-/** spec/cluster/attributes.mu:196 */
+/** spec/cluster/attributes.mu:162 */
+function onUpdateOfflineAttribute(x: AttributesWork, { id, update }: UpdateOfflineAttribute): void {
+  const { state } = x
+  const known = get(state.ofOffline, update.node) ?? emptyMap<string, NodeAttribute>()
+  const result: UpdateResult = (size(known) >= mostAttributes && !has(keysOf(known), update.name)
+    ? 'TooMany'
+    : size(state.updates) >= mostPendingUpdates ? 'Congested' : 'Updated') as UpdateResult
+  x.emit(AttributeUpdated$({ kind: 'AttributeUpdated', id, result }))
+  if (!x.asked(55, result === 'Updated')) return x.refuse(55) // the update is refused
+  state.updates = x.wrote(56, put(state.updates, id, PendingUpdate$({ update, since: whileOffline })))
+  if (x.asked(57, state.phase !== 'Suspended')) {
+    submit(x, id, valueAt(state.updates, id, '171:40'))
+  }
+}
+
+/** spec/cluster/attributes.mu:218 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
   // only the member with the lowest id sends this, once all snapshots have arrived
-  if (!x.asked(52, state.phase === 'Sharing' && self === min(state.holders, '197:39'))) return x.refuse(52)
+  if (!x.asked(58, state.phase === 'Sharing' && self === min(state.holders, '219:39'))) return x.refuse(58)
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributeFlush$({ kind: 'AttributeFlush', ring: state.attributeRing, name: name2 }),
@@ -402,7 +445,7 @@ function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
 
 /**
  * Builds the table from the members' snapshots. Attributes that date from before their node was fenced are dropped.
- * (spec/cluster/attributes.mu:85)
+ * (spec/cluster/attributes.mu:93)
  */
 function mergeOfAttributes(x: AttributesWork): void {
   const { self, state } = x
@@ -444,7 +487,7 @@ function mergeOfAttributes(x: AttributesWork): void {
 
 /**
  * Clears the attributes of a fenced member. For an absent node, it records the fencing so that `merge` drops them on its return.
- * (spec/cluster/attributes.mu:127)
+ * (spec/cluster/attributes.mu:135)
  */
 function noteFenced(x: AttributesWork, node: NodeId): void {
   const { state } = x
@@ -452,11 +495,11 @@ function noteFenced(x: AttributesWork, node: NodeId): void {
     state.table = x.wrote(11, put(state.table, node, emptyMap<string, NodeAttribute>()))
     publish(x)
   } else if (x.asked(12, has(keysOf(state.lastShared), node))) {
-    state.lastFenced = x.wrote(13, put(state.lastFenced, node, valueAt(state.lastShared, node, '132:27')))
+    state.lastFenced = x.wrote(13, put(state.lastFenced, node, valueAt(state.lastShared, node, '140:27')))
   }
 }
 
-/** spec/cluster/attributes.mu:154 */
+/** spec/cluster/attributes.mu:174 */
 function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   const { state } = x
   x.emit(Announce$({
@@ -465,7 +508,7 @@ function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   }))
 }
 
-/** spec/cluster/attributes.mu:158 */
+/** spec/cluster/attributes.mu:178 */
 function deliver(x: AttributesWork, one: DeliveredUpdate): void {
   const { self, state } = x
   const update = one.pending.update
@@ -474,24 +517,35 @@ function deliver(x: AttributesWork, one: DeliveredUpdate): void {
   }
   if (x.asked(16, update.node === one.from || get(state.incarnations, update.node) === one.pending.since)) {
     apply(x, update)
+  } else if (x.asked(17, one.pending.since === whileOffline && !has(state.holders, update.node))) {
+    state.ofOffline = x.wrote(
+      18,
+      withUpdates(
+        merge(
+          mapOf<NodeId, SortedMap<string, NodeAttribute>>([[update.node, emptyMap<string, NodeAttribute>()]]),
+          state.ofOffline,
+        ),
+        List.of<AttributeUpdate>(alter(update, { dampen: null })),
+      ),
+    )
   }
 }
 
 /**
  * As in Pacemaker, the first update of a name decides whether it is private, and all nodes share the name's dampening delay.
- * (spec/cluster/attributes.mu:168)
+ * (spec/cluster/attributes.mu:190)
  */
 function apply(x: AttributesWork, update: AttributeUpdate): void {
   const { state } = x
-  if (!x.asked(17, has(keysOf(state.table), update.node))) return // the node has left
+  if (!x.asked(19, has(keysOf(state.table), update.node))) return // the node has left
   const name2 = update.name
-  const present = get(valueAt(state.table, update.node, '171:23'), name2)
+  const present = get(valueAt(state.table, update.node, '193:23'), name2)
   // other nodes have filled the table meanwhile
-  if (!x.asked(18, present !== null || size(valueAt(state.table, update.node, '172:34')) < mostAttributes)) return
+  if (!x.asked(20, present !== null || size(valueAt(state.table, update.node, '194:34')) < mostAttributes)) return
   const blank = NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
   const like = first(
     new List<NodeAttribute>(
-      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '174:23')),
+      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '196:23')),
     ),
   ) ??
     blank
@@ -499,46 +553,46 @@ function apply(x: AttributesWork, update: AttributeUpdate): void {
   attribute = alter(attribute, { current: assigned(attribute.current, update.assignment) })
   const delay2 = update.dampen ?? like.dampen
   const key = update.node
-  state.table = x.wrote(19, put(state.table, key, put(valueAt(state.table, key, '178:5'), name2, attribute)))
+  state.table = x.wrote(21, put(state.table, key, put(valueAt(state.table, key, '200:5'), name2, attribute)))
   for (const [n, attributes] of pairs(state.table)) {
-    if (x.asked(20, has(keysOf(attributes), name2))) {
+    if (x.asked(22, has(keysOf(attributes), name2))) {
       state.table = x.wrote(
-        21,
+        23,
         put(
           state.table,
           n,
           put(
-            valueAt(state.table, n, '180:37'),
+            valueAt(state.table, n, '202:37'),
             name2,
-            alter(valueAt(valueAt(state.table, n, '180:37'), name2, '180:37'), { dampen: delay2 }),
+            alter(valueAt(valueAt(state.table, n, '202:37'), name2, '202:37'), { dampen: delay2 }),
           ),
         ),
       )
     }
   }
-  if (x.asked(22, delay2 === 0 || attribute.private)) {
+  if (x.asked(24, delay2 === 0 || attribute.private)) {
     flush(x, name2)
   } else {
-    dampen(x, name2, valueAt(valueAt(state.table, update.node, '185:20'), name2, '185:20'))
+    dampen(x, name2, valueAt(valueAt(state.table, update.node, '207:20'), name2, '207:20'))
   }
 }
 
 /**
  * Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written.
- * (spec/cluster/attributes.mu:192)
+ * (spec/cluster/attributes.mu:214)
  */
 function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
   const { state } = x
   // nothing is to be written
-  if (!x.asked(23, !attribute.private && !same(attribute.current, attribute.written))) return
-  if (x.asked(24, !has(state.armed, dampening(name2)))) {
-    x.arm(dampening(name2), delay(attribute.dampen, '194:37'))
+  if (!x.asked(25, !attribute.private && !same(attribute.current, attribute.written))) return
+  if (x.asked(26, !has(state.armed, dampening(name2)))) {
+    x.arm(dampening(name2), delay(attribute.dampen, '216:37'))
   }
 }
 
 /**
  * Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
- * (spec/cluster/attributes.mu:203)
+ * (spec/cluster/attributes.mu:225)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -547,22 +601,22 @@ function flush(x: AttributesWork, name2: string): void {
     const a = get(attributes, name2)
     matched: {
       if (a !== null) {
-        if (x.asked(25, a.current === null)) {
-          state.table = x.wrote(26, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
+        if (x.asked(27, a.current === null)) {
+          state.table = x.wrote(28, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
           break matched
         }
       }
       if (a !== null) {
-        if (x.asked(27, !a.private)) {
+        if (x.asked(29, !a.private)) {
           state.table = x.wrote(
-            28,
+            30,
             put(
               state.table,
               n,
               put(
-                valueAt(state.table, n, '208:40'),
+                valueAt(state.table, n, '230:40'),
                 name2,
-                alter(valueAt(valueAt(state.table, n, '208:40'), name2, '208:40'), { written: a.current }),
+                alter(valueAt(valueAt(state.table, n, '230:40'), name2, '230:40'), { written: a.current }),
               ),
             ),
           )
@@ -578,7 +632,7 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** Passes the written values to the controller. (spec/cluster/attributes.mu:216) */
+/** Passes the written values to the controller. (spec/cluster/attributes.mu:238) */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
@@ -587,7 +641,7 @@ function publish(x: AttributesWork): void {
 
 /**
  * The table as queries on this node see it: with its own undelivered updates.
- * (spec/cluster/attributes.mu:152)
+ * (spec/cluster/attributes.mu:160)
  */
 function visible({ state }: AttributesReading): SortedMap<NodeId, SortedMap<string, NodeAttribute>> {
   return withUpdates(state.table, new List<AttributeUpdate>(state.updates.values.map(p => p.update)))
@@ -600,59 +654,65 @@ const settings: Settings<AttributesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 86, column: 5, text: 'become Sharing', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 88, column: 32, text: 'lastFenced[n] := max(seq, get(lastFenced, n) ?? 0)', field: 'lastFenced' },
-  /* 2 */ { kind: 'assign', file, line: 91, column: 5, text: 'table := { n: if n in void then {} else s.attributes for n, s in snapshots }', field: 'table' },
-  /* 3 */ { kind: 'assign', file, line: 92, column: 5, text: 'incarnations := { n: if n in void then attributeRing.seq else s.since for n, s in snapshots }', field: 'incarnations' },
-  /* 4 */ { kind: 'assign', file, line: 93, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
-  /* 5 */ { kind: 'assign', file, line: 94, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 6 */ { kind: 'if', file, line: 99, column: 8, text: 'self in void' },
-  /* 7 */ { kind: 'assign', file, line: 99, column: 23, text: 'updates := {}', field: 'updates' },
-  /* 8 */ { kind: 'if', file, line: 101, column: 10, text: 'one.from not in void' },
-  /* 9 */ { kind: 'assign', file, line: 103, column: 5, text: 'early := []', field: 'early' },
-  /* 10 */ { kind: 'if', file, line: 128, column: 8, text: 'node in holders and phase == Sharing' },
-  /* 11 */ { kind: 'assign', file, line: 129, column: 7, text: 'table[node] := {}', field: 'table' },
-  /* 12 */ { kind: 'if', file, line: 131, column: 15, text: 'node in keys(lastShared)' },
-  /* 13 */ { kind: 'assign', file, line: 132, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
-  /* 14 */ { kind: 'if', file, line: 160, column: 8, text: 'one.from == self' },
-  /* 15 */ { kind: 'assign', file, line: 160, column: 27, text: 'updates := updates - { one.id }', field: 'updates' },
-  /* 16 */ { kind: 'if', file, line: 162, column: 8, text: 'update.node == one.from or get(incarnations, update.node) == Some(one.pending.since)' },
-  /* 17 */ { kind: 'when', file, line: 169, column: 10, text: 'update.node in keys(table)', reason: 'the node has left' },
-  /* 18 */ { kind: 'when', file, line: 172, column: 10, text: 'present != None or size(table[update.node]) < mostAttributes', reason: 'other nodes have filled the table meanwhile' },
-  /* 19 */ { kind: 'assign', file, line: 178, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
-  /* 20 */ { kind: 'if', file, line: 180, column: 10, text: 'name in keys(attributes)' },
-  /* 21 */ { kind: 'assign', file, line: 180, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
-  /* 22 */ { kind: 'if', file, line: 182, column: 8, text: 'delay == 0s or attribute.private' },
-  /* 23 */ { kind: 'when', file, line: 193, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
-  /* 24 */ { kind: 'if', file, line: 194, column: 8, text: 'not armed(dampening(name))' },
-  /* 25 */ { kind: 'where', file, line: 207, column: 23, text: 'a.current == None' },
-  /* 26 */ { kind: 'assign', file, line: 207, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
-  /* 27 */ { kind: 'where', file, line: 208, column: 23, text: 'not a.private' },
-  /* 28 */ { kind: 'assign', file, line: 208, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
-  /* 29 */ { kind: 'assign', file, line: 62, column: 21, text: 'become Suspended', field: 'phase' },
-  /* 30 */ { kind: 'assign', file, line: 64, column: 5, text: 'become Suspended', field: 'phase' },
-  /* 31 */ { kind: 'assign', file, line: 65, column: 5, text: 'early := []', field: 'early' },
-  /* 32 */ { kind: 'assign', file, line: 66, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
-  /* 33 */ { kind: 'assign', file, line: 67, column: 5, text: 'holders := members', field: 'holders' },
-  /* 34 */ { kind: 'assign', file, line: 68, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 35 */ { kind: 'assign', file, line: 69, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
-  /* 36 */ { kind: 'if', file, line: 72, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
-  /* 37 */ { kind: 'assign', file, line: 72, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
-  /* 38 */ { kind: 'assign', file, line: 80, column: 5, text: 'become Collecting', field: 'phase' },
-  /* 39 */ { kind: 'where', file, line: 108, column: 42, text: 'ring == attributeRing' },
-  /* 40 */ { kind: 'assign', file, line: 109, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 41 */ { kind: 'if', file, line: 110, column: 12, text: 'holders subset keys(snapshots)' },
-  /* 42 */ { kind: 'where', file, line: 112, column: 51, text: 'ring == attributeRing' },
-  /* 43 */ { kind: 'if', file, line: 114, column: 12, text: 'snapshots == {}' },
-  /* 44 */ { kind: 'assign', file, line: 114, column: 52, text: 'early := append(early, one)', field: 'early' },
-  /* 45 */ { kind: 'where', file, line: 116, column: 40, text: 'ring == attributeRing' },
-  /* 46 */ { kind: 'where', file, line: 117, column: 35, text: 'done' },
-  /* 47 */ { kind: 'when', file, line: 123, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
-  /* 48 */ { kind: 'when', file, line: 123, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
-  /* 49 */ { kind: 'when', file, line: 146, column: 10, text: 'result == Updated', reason: 'the update is refused' },
-  /* 50 */ { kind: 'assign', file, line: 147, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: incarnations[update.node])', field: 'updates' },
-  /* 51 */ { kind: 'if', file, line: 148, column: 8, text: 'phase != Suspended' },
-  /* 52 */ { kind: 'when', file, line: 197, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
+  /* 0 */ { kind: 'assign', file, line: 94, column: 5, text: 'become Sharing', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 96, column: 32, text: 'lastFenced[n] := max(seq, get(lastFenced, n) ?? 0)', field: 'lastFenced' },
+  /* 2 */ { kind: 'assign', file, line: 99, column: 5, text: 'table := { n: if n in void then {} else s.attributes for n, s in snapshots }', field: 'table' },
+  /* 3 */ { kind: 'assign', file, line: 100, column: 5, text: 'incarnations := { n: if n in void then attributeRing.seq else s.since for n, s in snapshots }', field: 'incarnations' },
+  /* 4 */ { kind: 'assign', file, line: 101, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
+  /* 5 */ { kind: 'assign', file, line: 102, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 6 */ { kind: 'if', file, line: 107, column: 8, text: 'self in void' },
+  /* 7 */ { kind: 'assign', file, line: 107, column: 23, text: 'updates := {}', field: 'updates' },
+  /* 8 */ { kind: 'if', file, line: 109, column: 10, text: 'one.from not in void' },
+  /* 9 */ { kind: 'assign', file, line: 111, column: 5, text: 'early := []', field: 'early' },
+  /* 10 */ { kind: 'if', file, line: 136, column: 8, text: 'node in holders and phase == Sharing' },
+  /* 11 */ { kind: 'assign', file, line: 137, column: 7, text: 'table[node] := {}', field: 'table' },
+  /* 12 */ { kind: 'if', file, line: 139, column: 15, text: 'node in keys(lastShared)' },
+  /* 13 */ { kind: 'assign', file, line: 140, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
+  /* 14 */ { kind: 'if', file, line: 180, column: 8, text: 'one.from == self' },
+  /* 15 */ { kind: 'assign', file, line: 180, column: 27, text: 'updates := updates - { one.id }', field: 'updates' },
+  /* 16 */ { kind: 'if', file, line: 182, column: 8, text: 'update.node == one.from or get(incarnations, update.node) == Some(one.pending.since)' },
+  /* 17 */ { kind: 'if', file, line: 184, column: 15, text: 'one.pending.since == whileOffline and update.node not in holders' },
+  /* 18 */ { kind: 'assign', file, line: 185, column: 7, text: 'ofOffline := withUpdates({ update.node: {} } + ofOffline, [update with { dampen: None }])', field: 'ofOffline' },
+  /* 19 */ { kind: 'when', file, line: 191, column: 10, text: 'update.node in keys(table)', reason: 'the node has left' },
+  /* 20 */ { kind: 'when', file, line: 194, column: 10, text: 'present != None or size(table[update.node]) < mostAttributes', reason: 'other nodes have filled the table meanwhile' },
+  /* 21 */ { kind: 'assign', file, line: 200, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
+  /* 22 */ { kind: 'if', file, line: 202, column: 10, text: 'name in keys(attributes)' },
+  /* 23 */ { kind: 'assign', file, line: 202, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
+  /* 24 */ { kind: 'if', file, line: 204, column: 8, text: 'delay == 0s or attribute.private' },
+  /* 25 */ { kind: 'when', file, line: 215, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
+  /* 26 */ { kind: 'if', file, line: 216, column: 8, text: 'not armed(dampening(name))' },
+  /* 27 */ { kind: 'where', file, line: 229, column: 23, text: 'a.current == None' },
+  /* 28 */ { kind: 'assign', file, line: 229, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 29 */ { kind: 'where', file, line: 230, column: 23, text: 'not a.private' },
+  /* 30 */ { kind: 'assign', file, line: 230, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 31 */ { kind: 'assign', file, line: 69, column: 21, text: 'become Suspended', field: 'phase' },
+  /* 32 */ { kind: 'assign', file, line: 71, column: 5, text: 'become Suspended', field: 'phase' },
+  /* 33 */ { kind: 'assign', file, line: 72, column: 5, text: 'early := []', field: 'early' },
+  /* 34 */ { kind: 'assign', file, line: 73, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
+  /* 35 */ { kind: 'assign', file, line: 74, column: 5, text: 'holders := members', field: 'holders' },
+  /* 36 */ { kind: 'assign', file, line: 75, column: 5, text: 'ofOffline := ofOffline - members', field: 'ofOffline' },
+  /* 37 */ { kind: 'assign', file, line: 76, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 38 */ { kind: 'assign', file, line: 77, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
+  /* 39 */ { kind: 'if', file, line: 80, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
+  /* 40 */ { kind: 'assign', file, line: 80, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
+  /* 41 */ { kind: 'assign', file, line: 88, column: 5, text: 'become Collecting', field: 'phase' },
+  /* 42 */ { kind: 'where', file, line: 116, column: 42, text: 'ring == attributeRing' },
+  /* 43 */ { kind: 'assign', file, line: 117, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 44 */ { kind: 'if', file, line: 118, column: 12, text: 'holders subset keys(snapshots)' },
+  /* 45 */ { kind: 'where', file, line: 120, column: 51, text: 'ring == attributeRing' },
+  /* 46 */ { kind: 'if', file, line: 122, column: 12, text: 'snapshots == {}' },
+  /* 47 */ { kind: 'assign', file, line: 122, column: 52, text: 'early := append(early, one)', field: 'early' },
+  /* 48 */ { kind: 'where', file, line: 124, column: 40, text: 'ring == attributeRing' },
+  /* 49 */ { kind: 'where', file, line: 125, column: 35, text: 'done' },
+  /* 50 */ { kind: 'when', file, line: 131, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
+  /* 51 */ { kind: 'when', file, line: 131, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
+  /* 52 */ { kind: 'when', file, line: 154, column: 10, text: 'result == Updated', reason: 'the update is refused' },
+  /* 53 */ { kind: 'assign', file, line: 155, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: incarnations[update.node])', field: 'updates' },
+  /* 54 */ { kind: 'if', file, line: 156, column: 8, text: 'phase != Suspended' },
+  /* 55 */ { kind: 'when', file, line: 169, column: 10, text: 'result == Updated', reason: 'the update is refused' },
+  /* 56 */ { kind: 'assign', file, line: 170, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: whileOffline)', field: 'updates' },
+  /* 57 */ { kind: 'if', file, line: 171, column: 8, text: 'phase != Suspended' },
+  /* 58 */ { kind: 'when', file, line: 219, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
 ]
 
 const rules: Rules<AttributesConfig, AttributesState> = {
@@ -661,6 +721,11 @@ const rules: Rules<AttributesConfig, AttributesState> = {
     { name: 'holders', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     {
       name: 'table',
+      shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: { kind: 'text' }, of: NodeAttributeShape } },
+      durable: false,
+    },
+    {
+      name: 'ofOffline',
       shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'map', key: { kind: 'text' }, of: NodeAttributeShape } },
       durable: false,
     },
@@ -676,22 +741,30 @@ const rules: Rules<AttributesConfig, AttributesState> = {
   draft: (before, write) => produce<AttributesState, Open<AttributesState>>(before, write),
 }
 
-/** spec/cluster/attributes.mu:34 */
+/** spec/cluster/attributes.mu:39 */
 export const Attributes: Machine<AttributesConfig, AttributesState, {
-  hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute,
+  hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute | UpdateOfflineAttribute,
   emits: Announce | AttributesAre | AttributeUpdated,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '590bb19d221b1df6994b7b8c0403e53731032b8058877037684dc2deddbf478f',
+  hash: '9d1003a6f39928d0bafe94c5ea54a4c7349d1c634ce41852696ede73b6310a6a',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,
   timers: [{ kind: 'record', name: 'dampening', tag: true, fields: [{ name: 'name', shape: { kind: 'text' } }] }],
   receives: [],
-  hears: [TransitionalShape, RegularShape, SynchronizedShape, AnnouncedShape, ObeyShape, UpdateAttributeShape],
+  hears: [
+    TransitionalShape,
+    RegularShape,
+    SynchronizedShape,
+    AnnouncedShape,
+    ObeyShape,
+    UpdateAttributeShape,
+    UpdateOfflineAttributeShape,
+  ],
   sends: [],
   emits: [AnnounceShape, AttributesAreShape, AttributeUpdatedShape],
   sites,

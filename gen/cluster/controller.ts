@@ -3982,7 +3982,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'a54d502f5761d86821fc608a18e69c37b8d76c81af9cea5b9132ab7068b40693',
+  hash: '8aab36fc1f3d957c1cebabfff7c29f3d477b6f86581e8fd7e25c0f4ce3bbcc45',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '18a2b301e932d17ba1ddd7e40724f22199a3ece9e2be68c146868afeb5b1eae6',
+  hash: '27407e43b516b5cacdef74e63da3353dd7a750f35c7acc519f83f673a3d271b0',
   config: settings.fields,
   phases: [],
   state: rules.state,

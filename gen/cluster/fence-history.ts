@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: 'd4ad7145076c88810f77b501ab421cd441f49db69c58876987a73ce3483ac77b',
+  hash: '233f9b03515d2730dcb72f3e950f2c45e02cb1cf19144843a6f37c5976aa409b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '757aa377007f5e307e17d5aad6f7fb89e5b0e3003c7e3538d80d94a0a2671896',
+  hash: '1c555799eaf6d61ce20271ff5f2c14ca4219860715d40a9545454a28a5054c9a',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

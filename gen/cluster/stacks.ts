@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '8310ec18fdea12c8eb9caa06ce6d5c9600b435489743e92874c65576674b1b33',
+  hash: 'f4bd8229898ecf29116fd76f26204277b61a849656773274ff7e8175d4cab6db',
   config: settings.fields,
   phases: [],
   state: rules.state,

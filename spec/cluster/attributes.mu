@@ -21,6 +21,11 @@ type UpdateResult = Updated | NotMember | TooMany | Congested
 /// update is still ordered before the result of that agent, and queries on this node already see it (`visible`).
 signal UpdateAttribute(id: int, update: AttributeUpdate)
 signal AttributeUpdated(id: int, result: UpdateResult)
+/// Requests an update for an offline node, as Pacemaker's tools allow it. Only queries see the value, and only until that node joins.
+signal UpdateOfflineAttribute(id: int, update: AttributeUpdate)
+
+/// The `since` of such an update. No member has this incarnation, so a member of an earlier release ignores the update.
+const whileOffline: int = -1
 
 /// The limit on the updates of one node that the ring has not ordered yet.
 const mostPendingUpdates: int = 10_000
@@ -42,6 +47,8 @@ machine Attributes {
     holders: set<Node> = {}
     /// The attributes, by node and name.
     table: map<Node, map<text, NodeAttribute>> = { self: {} }
+    /// The attributes that members have set for offline nodes. A member that has joined since then lacks them.
+    ofOffline: map<Node, map<text, NodeAttribute>> = {}
     /// The `since` of each member (see `AttributeSnapshot`).
     incarnations: map<Node, int> = { self: 0 }
     /// For each node, the sequence number of the last ring that it shared with this node.
@@ -65,6 +72,7 @@ machine Attributes {
     early := []
     attributeRing := ring
     holders := members
+    ofOffline := ofOffline - members
     snapshots := {}
     lastShared := lastShared + { n: ring.seq for n in members }
     // Only a ring with other nodes identifies an incarnation: a node that lost its state folder reuses the id of the ring that it forms
@@ -151,6 +159,18 @@ machine Attributes {
   /// The table as queries on this node see it: with its own undelivered updates.
   fn visible(): map<Node, map<text, NodeAttribute>> = withUpdates(table, [p.update for _, p in updates])
 
+  on UpdateOfflineAttribute(id, update) {
+    let known = get(ofOffline, update.node) ?? {}
+    let result =
+      if size(known) >= mostAttributes and update.name not in keys(known) then TooMany
+      else if size(updates) >= mostPendingUpdates then Congested
+      else Updated
+    emit AttributeUpdated(id, result: result)
+    when result == Updated else "the update is refused"
+    updates[id] := PendingUpdate(update: update, since: whileOffline)
+    if phase != Suspended { submit(id, updates[id]) }
+  }
+
   routine submit(id: int, p: PendingUpdate) {
     emit Announce(msg: AttributeSet(attributeRing, id: id, update: p.update, since: p.since))
   }
@@ -161,6 +181,8 @@ machine Attributes {
     // An update for another node is meant for the incarnation that its sender knew.
     if update.node == one.from or get(incarnations, update.node) == Some(one.pending.since) {
       apply(update)
+    } else if one.pending.since == whileOffline and update.node not in holders {
+      ofOffline := withUpdates({ update.node: {} } + ofOffline, [update with { dampen: None }])
     }
   }
 

@@ -31,6 +31,8 @@ const keepsPromotedProtocol: int = 7
 const backOffProtocol: int = 8
 /// From this version on, a failure expires at the end of its `failure-timeout`, rather than at the next tick.
 const timelyExpiryProtocol: int = 8
+/// From this version on, members keep transient attributes for offline nodes.
+const offlineAttributesProtocol: int = 9
 /// From this version on, any member may unfence a node, also at an operator's request, and each call of `on` needs the members' consent.
 const unfencingProtocol: int = 9
 /// From this version on, members agree on the name of each node, and set the state of another cluster aside.

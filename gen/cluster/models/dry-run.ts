@@ -248,7 +248,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '6aa0e4c0ba3f3050974b6a905eaa5fe15640f26f488c2fe25d20d3603c8918d1',
+  hash: 'dce2e5c8c18abca61d445285c77089b427044325a98b645ca9398012b7e96bf2',
   config: settings.fields,
   phases: [],
   state: rules.state,

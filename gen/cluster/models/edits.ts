@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '0760a7f639f452dce407240d46b43d8c2f50e030981e3e437dfcdf45c4be2518',
+  hash: 'c79954a868274d116ff3d1f09eacbb2195a7becb040f331726d2cdea6909d09d',
   config: settings.fields,
   phases: [],
   state: rules.state,

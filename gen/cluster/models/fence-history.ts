@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'ab10dcf067b4b9593f7b6b5c9eb6005ece3478e40f54a1e506d99385e24d2ddc',
+  hash: '183aebc6a0ba2d514e928a79734720909e1c6007a1dd37973e70f1c7d52589ad',
   config: settings.fields,
   phases: [],
   state: rules.state,

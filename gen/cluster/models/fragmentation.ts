@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'f32a9ae97d07f0a6d4f0fd42ca353644b5757b6e0c395d82161b006461cddc30',
+  hash: '130687a0f21078da42b768c255da3f87b0cfcadda40ae567479393b875d5c352',
   config: settings.fields,
   phases: [],
   state: rules.state,

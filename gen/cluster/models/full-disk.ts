@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '7581794dc167867cb81bcf2537246ca0900cde9b214d36fe03b193a3337d1978',
+  hash: 'dff40f386f12f1e1d6e133efad45e9b4e790f7573bad5b42648ed188ef9cc118',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '5fcff5265d97064f7b4dea7dc2ea83dd7bc9a2f856923566d3946eb6009b0dd1',
+  hash: 'c27b184b221079452ba1c826572b044e8c078472929344dc125a6a877f4865b4',
   config: settings.fields,
   phases: [],
   state: rules.state,

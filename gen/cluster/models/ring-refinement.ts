@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '626fb9743d5946551484bfd31c1046d80d6fe0a030bf0c7ee00fb4dc604efc93',
+  hash: '792cd1f40d2603e7db89ed4338cb73b34564251f5e550545412a59ee839ee65a',
   config: settings.fields,
   phases: [],
   state: rules.state,

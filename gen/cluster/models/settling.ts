@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '5b43869fc3a774659f10b5a5279a304cbabbe80eea86d9d84e2ce5a218d6108f',
+  hash: '60ab5b8937303f2b05717708ffad56df6c8fbd720feebb64625e23ef844cfabf',
   config: settings.fields,
   phases: [],
   state: rules.state,

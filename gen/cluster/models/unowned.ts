@@ -153,7 +153,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '705560241145af4e0a27742b5a6126caac6441265c28dd1ea291d24a8f501ec7',
+  hash: 'c2408cd3fa739821095f05dd2d8e37b4d514e92e10f5ae686ecc3e3b146e0dae',
   config: settings.fields,
   phases: [],
   state: rules.state,

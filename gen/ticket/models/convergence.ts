@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '66d53e121170cd528d47a9ce4bb0d9ba94c62b70cff13e04ceda13f77025d8fe',
+  hash: '9afd1f308f646fefe032f8cc58a4dcbfed7d1533277c67bf7c6687e33f761e57',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '09981916c3dc4d7b5bfe62c2b32d7c1f5ef2dee031ea2731a609c1211b0b64b6',
+  hash: 'c023ffa08b78e141a1cbb3b8711670ad17203137f4d3c2dbd119a80c84987e63',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '9604f37f4a31990618e73536321b4014c158da3773a93b8ddb485fe80e3dadac',
+  hash: '629931845335c4bcbb4a76799f0f03bc9fa9e4e718ae311cdcc50b921392aaab',
   config: settings.fields,
   phases: [],
   state: rules.state,

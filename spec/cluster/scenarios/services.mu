@@ -132,6 +132,17 @@ scenario "an attribute is written after its dampening, and goes with its fenced 
   expect 1.table[2] == {} and 1.lastFenced == {} and 1.incarnations == { 1: 4, 2: 8 }
 }
 
+scenario "an attribute of an offline node is kept from the scheduler, and ends when the node joins" on ScriptedServices {
+  run Regular(firstRing, { 1 }) at 1
+  run Synchronized(sized(2), {}) at 1
+  settle for 2ms
+  run UpdateOfflineAttribute(1, setting(2, Assign(yes()))) at 1
+  settle for 2ms
+  expect 1.ofOffline[2]["up"].current == Some(yes()) and 1.table == { 1: {} } and 1.updates == {}
+  run Regular(nextRing, { 1, 2 }) at 1
+  expect 1.ofOffline == {}
+}
+
 scenario "a lease that ends on its way expires at once, and the later of two reports wins" on ScriptedServices {
   run Regular(firstRing, { 1 }) at 1
   run SubmitRequest(1, LeaseTicket("shop", 1s, standby: false)) at 1

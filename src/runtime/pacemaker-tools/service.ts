@@ -7,7 +7,7 @@ import type { Handlers } from '../daemon/service.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
 import { awaitWithTimeout } from '../host/clock.ts'
 import { readRequest } from '../protocol/request.ts'
-import { attributesOf } from '../resources/attributes.ts'
+import { attributesOf, offlineAttributesOf } from '../resources/attributes.ts'
 import { byHand } from '../resources/by-hand.ts'
 import type { EditRequest, Refused } from '../resources/cib/editor.ts'
 import { entryIn, nameIn } from '../resources/cluster.ts'
@@ -94,8 +94,8 @@ export function withTools(
         const { lastShared, lastFenced } = machineState(node, state(), 'Attributes') ?? {}
         return { lastShared: lastShared?.get(id) ?? null, lastFenced: lastFenced?.get(id) ?? null }
       },
-      attributes: () => attributesOf(node, state()),
-      setTransient: async change => void (await ask({ do: 'attribute-set', ...change }, client)),
+      attributes: () => [...attributesOf(node, state()), ...offlineAttributesOf(node, state())],
+      setTransient: async change => void (await ask({ do: 'attribute-set', offline: true, ...change }, client)),
       setPermanent: async change => void (await ask({ do: 'cib-attribute', ...change }, client)),
       edit,
       byHand: manual,

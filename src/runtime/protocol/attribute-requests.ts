@@ -12,6 +12,8 @@ export const attributeVerbs = {
     node,
     name,
     value: optional(nullable(value)),
+    /** Also keeps a value for an offline node, which only Pacemaker's tools then show. */
+    offline: optional(flag),
     private: optional(flag),
     dampen: optional(integer(0, day)),
   },

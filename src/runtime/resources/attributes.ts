@@ -4,10 +4,12 @@ import {
   type AttributeUpdated,
   mostAttributes,
   type UpdateResult,
+  whileOffline,
 } from '../../../gen/cluster/attributes.ts'
+import { offlineAttributesProtocol } from '../../../gen/cluster/versions.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
-import { List, rec, type Value } from '../../core/value.ts'
+import { List, mapOf, rec, type Value } from '../../core/value.ts'
 import { isSecretName, masked } from '../../formats/cib/secrets.ts'
 import { promotionsOf } from '../../policy/nodes.ts'
 import { readingOf } from '../../policy/records.ts'
@@ -16,7 +18,7 @@ import type { Json } from '../../trace/values.ts'
 import type { Handlers } from '../daemon/service.ts'
 import type { Listener } from '../groups/listeners.ts'
 import type { Request } from '../protocol/request.ts'
-import { nameIn } from './cluster.ts'
+import { entryIn, nameIn } from './cluster.ts'
 import type { ResourceContext } from './context.ts'
 import { machineState } from './machines.ts'
 
@@ -36,9 +38,26 @@ function tableOf(node: Node, state: NodeState): AttributesState['table'] | undef
   return machine && withUpdates(machine.table, new List(machine.updates.values.map(one => one.update)))
 }
 
-export function attributesOf(node: Node, state: NodeState): TransientAttribute[] {
+/** The attributes of offline nodes, likewise. */
+export function offlineAttributesOf(node: Node, state: NodeState): TransientAttribute[] {
+  const machine = machineState(node, state, 'Attributes')
+  if (!machine) return []
+  const pending = machine.updates.values.flatMap(({ since, update }) =>
+    since === whileOffline && !machine.holders.has(update.node) ? update : [],
+  )
+  const table = pending.reduce(
+    (all, one) => (all.has(one.node) ? all : all.set(one.node, mapOf([]))),
+    machine.ofOffline,
+  )
+  return attributesOf(node, state, withUpdates(table, new List(pending)))
+}
+
+export function attributesOf(
+  node: Node,
+  state: NodeState,
+  table: AttributesState['table'] | undefined = tableOf(node, state),
+): TransientAttribute[] {
   const cluster = machineState(node, state, 'Controller')?.replica.cluster
-  const table = tableOf(node, state)
   if (!cluster || !table) return []
   const textOf = (value: AttributeValue | null): string | null => value && decrypted(value.exact)
   return [...table].flatMap(([id, attributes]) =>
@@ -75,6 +94,11 @@ export function attributeRequests(
     return rec({ kind: 'Assign', value: held && decrypted(held.exact) === value ? held : attributeValue(name, value) })
   }
 
+  const keepsOffline = (target: NodeId): boolean =>
+    !tableOf(node, state())?.has(target) &&
+    !entryIn(cluster(), target)?.peer?.member &&
+    (machineState(node, state(), 'Replicator')?.protocol ?? 0) >= offlineAttributesProtocol
+
   async function set(request: Update): Promise<Json> {
     const { name, dampen = null } = request
     const target = request.node === undefined ? node.self : idOf(request.node)
@@ -83,12 +107,13 @@ export function attributeRequests(
     const answer = new Promise<UpdateResult>(resolve => waiting.set(id, resolve))
     const assignment = assignmentOf(target, request)
     const update = rec({ node: target, name, assignment, private: request.private === true, dampen })
-    sendSignal(rec({ kind: 'UpdateAttribute', id, update }))
+    sendSignal(
+      rec({ kind: request.offline && keepsOffline(target) ? 'UpdateOfflineAttribute' : 'UpdateAttribute', id, update }),
+    )
     const result = await answer
     waiting.delete(id)
     if (result === 'TooMany') return { error: `a node can have at most ${mostAttributes} transient attributes` }
     if (result === 'Congested') return { error: 'too many updates of attributes wait for a new ring' }
-    // Pacemaker also accepts attributes for an offline node, and erases them when the node joins.
     return { done: true, ...(result === 'NotMember' && { dropped: true }) }
   }
 
