@@ -13,3 +13,9 @@ export function obstacleToRelease(release: Release): string | undefined {
   if (release === 12 || existsSync(path.join(debian13Root, 'etc/lab-root'))) return undefined
   return `${debian13Root} is missing: build it with conformance/lab/hosts/debian13`
 }
+
+/** The command line that runs a program of the chosen release on files, outside any host. With 13, that needs root. */
+export function inRelease(...words: readonly string[]): readonly string[] {
+  const script = 'mount --bind -o ro "$0/usr" /usr; mount --bind -o ro "$0/etc" /etc; exec "$@"'
+  return chosenRelease === 13 ? ['unshare', '-mn', 'sh', '-ec', script, debian13Root, ...words] : words
+}

@@ -1,13 +1,16 @@
-import { newerFeatureIn } from '../../../src/formats/cib/schema/versions.ts'
 import { upgraded } from '../../../src/formats/cib/upgrade.ts'
 import { element, updating } from '../../../src/formats/cib/verbatim.ts'
 import { type Element, within } from '../../../src/formats/cib/xml.ts'
+import { chosenRelease } from '../../lab/hosts/release.ts'
 
-/** A documented difference from Pacemaker 2.1.5. It explains a verdict only if both agree on the CIB that `without` returns. */
+/** A documented difference from Pacemaker. It explains a verdict only if both agree on the CIB that `without` returns. */
 interface Difference {
   readonly name: string
   readonly without: (root: Element) => Element
 }
+
+const unknownSchemas: readonly string[] =
+  chosenRelease === 13 ? ['pacemaker-next'] : ['pacemaker-3.10', 'pacemaker-4.0']
 
 const schemaOf = ({ attributes }: Element): string => attributes['validate-with'] ?? 'none'
 
@@ -31,12 +34,8 @@ export const differences: readonly Difference[] = [
     }),
   },
   {
-    name: 'Muster only warns of a feature that is newer than validate-with',
-    without: root => (newerFeatureIn(root) ? withLatestSchema(upgraded(root)) : root),
-  },
-  {
-    name: 'Muster takes the schema names of later releases',
-    without: root => (schemaOf(root) === 'pacemaker-3.10' ? withLatestSchema(root) : root),
+    name: 'Muster takes the schema names of other releases',
+    without: root => (unknownSchemas.includes(schemaOf(root)) ? withLatestSchema(root) : root),
   },
   {
     name: 'Muster validates a CIB without a schema, too',

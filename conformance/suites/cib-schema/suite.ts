@@ -2,11 +2,12 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { random } from '../../../src/core/random.ts'
+import { type Random, random } from '../../../src/core/random.ts'
 import { schemaErrors } from '../../../src/formats/cib/schema/validate.ts'
 import { everyElement } from '../../../src/formats/cib/testing/every-element.ts'
 import { printVerbatim, readVerbatim } from '../../../src/formats/cib/verbatim.ts'
 import { type Element, readXml } from '../../../src/formats/cib/xml.ts'
+import { chosenRelease, inRelease, obstacleToRelease } from '../../lab/hosts/release.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { differences } from './explained.ts'
 import { byName, type Mutant, mutate } from './mutations.ts'
@@ -34,6 +35,8 @@ export async function cibSchema({ corpus }: SuiteOptions): Promise<SuiteResult> 
     if (process.env.CI) throw new Error(`${suite} needs cibadmin`)
     return skipped(suite, 'cibadmin is not installed')
   }
+  const obstacle = obstacleToRelease(chosenRelease)
+  if (obstacle !== undefined) return skipped(suite, obstacle)
   const nightly = Boolean(process.env.MUSTER_NIGHTLY)
   const first = Number(process.env.MUSTER_SEED ?? 1)
   const rounds = Number(process.env.MUSTER_ROUNDS ?? (nightly ? 2000 : 150))
@@ -61,7 +64,7 @@ export async function cibSchema({ corpus }: SuiteOptions): Promise<SuiteResult> 
     for (let seed = first; seed < first + rounds; seed++) {
       const r = random(seed)
       const original = r.pick(r.pick(holders))
-      const { root, what } = mutate(original.root, donors, r)
+      const { root, what } = mutate(chosenRelease === 13 ? relabelled(original.root, r) : original.root, donors, r)
       compare({ root, what: `seed ${seed}, ${original.what}, ${what}` }, 'mutants')
     }
   } finally {
@@ -70,6 +73,12 @@ export async function cibSchema({ corpus }: SuiteOptions): Promise<SuiteResult> 
   const played = rounds + (nightly ? originals.length : 0)
   const told = [`seeds ${first} to ${first + rounds - 1}`, ...[...counts].map(([what, n]) => `${what}: ${n}`).sort()]
   return { suite, played, matched: played - failures.length, looks: played, failures, leftOut: [], told }
+}
+
+/** The corpus has few CIBs of the latest schemas. */
+function relabelled(root: Element, r: Random): Element {
+  const schema = r.pick([undefined, 'pacemaker-4.0', 'pacemaker-4.0', `pacemaker-3.${r.between(0, 10)}`])
+  return schema ? { ...root, attributes: { ...root.attributes, 'validate-with': schema } } : root
 }
 
 function cibsIn(folder: string): readonly Original[] {
@@ -92,7 +101,8 @@ function verdictsOn(root: Element, folder: string): Verdicts {
   const [file, text] = [path.join(folder, 'cib.xml'), printVerbatim(root)]
   writeFileSync(file, text)
   // With CIB_file, cibadmin validates the file and contacts no daemon.
-  const { status, stderr, error } = spawnSync(cibadmin, ['--query', '--no-children'], {
+  const [program = '', ...args] = inRelease(cibadmin, '--query', '--no-children')
+  const { status, stderr, error } = spawnSync(program, args, {
     env: { CIB_file: file },
     encoding: 'utf8',
     timeout: 60_000,

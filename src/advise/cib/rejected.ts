@@ -7,7 +7,6 @@ import { readBoolean, readMs, readRole } from '../../formats/cib/data-types.ts'
 import { readInstant } from '../../formats/cib/dates.ts'
 import { namesIn } from '../../formats/cib/read-cib.ts'
 import { schemaErrors } from '../../formats/cib/schema/validate.ts'
-import { newerFeatureIn } from '../../formats/cib/schema/versions.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import type { Document } from '../../policy/document.ts'
 import { descendants } from '../../policy/support/limitation.ts'
@@ -68,11 +67,9 @@ export function schemaFindings(root: Element): readonly CibFinding[] {
       within(root, 'configuration', name) ? [] : `<configuration> has no <${name}>`,
     ),
   ].flatMap(message => (schema === undefined ? [] : { at: root, message }))
-  return [...missing, ...schemaErrors(root), newerFeatureIn(root) ?? []]
-    .flat()
-    .map(({ at, message }) =>
-      finding('error', 'valid', [at.line], `The CIB violates Pacemaker's schema: ${message.replace(/(?<!\?)$/, '.')}`),
-    )
+  return [...missing, ...schemaErrors(root)].map(({ at, message }) =>
+    finding('error', 'valid', [at.line], `The CIB violates Pacemaker's schema: ${message.replace(/(?<!\?)$/, '.')}`),
+  )
 }
 
 /** Finds the settings that Pacemaker ignores or resets with an error. The cluster still runs. */

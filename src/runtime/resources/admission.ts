@@ -1,7 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { findingsIn } from '../../formats/cib/read-cib.ts'
 import { schemaErrors } from '../../formats/cib/schema/validate.ts'
-import { newerFeatureIn } from '../../formats/cib/schema/versions.ts'
 import { readVerbatim } from '../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../formats/cib/xml.ts'
 import { type Admission, clusterOf, type Member } from './cluster.ts'
@@ -30,10 +29,5 @@ function schemaFindings(root: Element, text: string, file: string, { previous, s
   const finding = findingsIn(text, file)
   const before = previous === 'unknown' ? undefined : previous
   const errors = previous === 'unknown' ? [] : schemaErrors(root, before)
-  const newer = newerFeatureIn(root)
-  const isNew = newer && newer.message !== (before && newerFeatureIn(before)?.message)
-  return [
-    ...errors.map(({ at, message }) => finding(at, stored ? 'warning' : 'error', 'CB014', message)),
-    ...(isNew ? [finding(newer.at, 'warning', 'CB012', newer.message)] : []),
-  ]
+  return errors.map(({ at, message }) => finding(at, stored ? 'warning' : 'error', 'CB014', message))
 }

@@ -3,7 +3,7 @@ import { everyElement } from '../testing/every-element.ts'
 import { readVerbatim } from '../verbatim.ts'
 import type { Element } from '../xml.ts'
 import { schemaErrors } from './validate.ts'
-import { newerFeatureIn } from './versions.ts'
+import { withNeededSchema } from './versions.ts'
 
 const tree = (text: string): Element => readVerbatim(text, 'cib.xml').root as Element
 const errorsOf = (text: string, previous?: string): readonly string[] =>
@@ -15,7 +15,7 @@ const withSchema = (text: string, schema: string): string => text.replace('pacem
 test('valid CIBs pass, also without version attributes and empty sections', () => {
   expect(errorsOf(everyElement)).toEqual([])
   expect(errorsOf('<cib><configuration><!-- new --></configuration></cib>')).toEqual([])
-  expect(errorsOf(withSchema(everyElement, 'pacemaker-4.0'))).toEqual([])
+  expect(errorsOf(withSchema(everyElement, 'pacemaker-3.10'))).toEqual([])
 })
 
 test.each<[string | RegExp, string, string]>([
@@ -62,13 +62,13 @@ test.each<[string | RegExp, string, string]>([
 test('the members of a tag must exist before pacemaker-3.3', () => {
   const dangling = everyElement.replace('<obj_ref id="web"', '<obj_ref id="gone"')
   expect(errorsOf(dangling)).toEqual([])
-  expect(errorsOf(withSchema(dangling, 'pacemaker-3.2'))).toEqual([expect.stringContaining('refers to gone')])
+  expect(errorsOf(withSchema(dangling, 'pacemaker-3.2')).at(-1)).toContain('refers to gone')
 })
 
 test('a CIB of Pacemaker 1 is validated after its upgrade', () => {
   const old = everyElement.replace('stonith-enabled', 'stonith_enabled').replace('"member"', '"normal"')
   expect(errorsOf(old)).toHaveLength(2)
-  expect(errorsOf(withSchema(old, 'pacemaker-2.10'))).toEqual([])
+  expect(errorsOf(withSchema(old, 'pacemaker-2.10'))).toEqual(errorsOf(withSchema(everyElement, 'pacemaker-3.0')))
 })
 
 test('the mistakes of a stored CIB can stay or be repaired one by one, but not multiply', () => {
@@ -92,7 +92,16 @@ test('hostile input gives a few short errors', () => {
   expect(errors[0]?.length).toBeLessThan(200)
 })
 
-test('a feature that is newer than validate-with is found', () => {
-  expect(newerFeatureIn(tree(everyElement))).toBeUndefined()
-  expect(newerFeatureIn(tree(withSchema(everyElement, 'pacemaker-3.7')))?.message).toContain('pacemaker-3.9')
+test('a feature that is newer than validate-with is refused, unless the stored CIB has it', () => {
+  const old = withSchema(everyElement, 'pacemaker-3.7')
+  expect(errorsOf(old)[0]).toContain('needs validate-with="pacemaker-3.9" or later for a rule without a score')
+  expect(errorsOf(old, old)).toEqual([])
+  expect(schemaErrors(withNeededSchema(tree(old)))).toEqual([])
+})
+
+test('the schema 4.0 refuses what it has dropped, unless the stored CIB has it', () => {
+  const relabelled = withSchema(everyElement, 'pacemaker-4.0')
+  const refused = errorsOf(relabelled, everyElement).map(line => /<\w+>/.exec(line)?.[0])
+  expect(refused).toEqual(['<master>', '<rkt>', '<lifetime>'])
+  expect(errorsOf(relabelled, relabelled)).toEqual([])
 })

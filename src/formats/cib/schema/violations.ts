@@ -3,6 +3,7 @@ import type { Element } from '../element.ts'
 import { cibShape } from './elements.ts'
 import type { Form, Shape } from './shape.ts'
 import { id, listed, reference } from './values.ts'
+import { isSchema4, versionCheckFor } from './versions.ts'
 
 /** A violation of the schema. */
 export interface Violation {
@@ -31,6 +32,8 @@ export function findViolations(root: Element, report: Report): void {
   const references: Reference[] = []
   // Schemas after 3.2 allow a tag to name an id that does not exist.
   const tagsRefer = /^pacemaker-3\.[0-2]$/.test(root.attributes['validate-with'] ?? '')
+  const checkVersion = versionCheckFor(root)
+  const path: string[] = []
   let open = true
 
   /** `owner` is the nearest ancestor that has an id. */
@@ -85,9 +88,12 @@ export function findViolations(root: Element, report: Report): void {
     if (shape.opaque) return
     checkAttributes(at, owner, shape)
     for (const forms of shape.choices) for (const what of mismatches(at, forms)) add(at, owner, what)
-    const further = shape.check?.(at)
+    // Version 4 no longer lists the options of Pacemaker 1.
+    const further = (at.name === 'nvpair' && isSchema4(root) ? undefined : shape.check?.(at)) ?? checkVersion(at, path)
     if (further !== undefined) add(at, owner, further)
+    path.unshift(at.name)
     checkChildren(at, at.attributes.id === undefined ? owner : at, shape)
+    path.shift()
   }
 
   if (root.name === 'cib') visit(root, root, cibShape(root))
