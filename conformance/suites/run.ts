@@ -10,6 +10,7 @@ import { knetCaptures } from './captures/knet-suite.ts'
 import { captures } from './captures/suite.ts'
 import { runInChild } from './child-process.ts'
 import { cibSchema } from './cib-schema/suite.ts'
+import { cibRoundTrip } from './cib-texts/round-trip-suite.ts'
 import { cibTexts } from './cib-texts/suite.ts'
 import { commandLine } from './command-line/suite.ts'
 import { corosyncConf } from './conf/suite.ts'
@@ -106,6 +107,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'policy-random': policyRandom,
   'policy-tables': policyTables,
   'cib-texts': cibTexts,
+  'cib-round-trip': cibRoundTrip,
   'cib-schema': cibSchema,
   satellites: satellitesLive,
   'satellite-resources': satelliteResources,
@@ -149,7 +151,7 @@ const daemons = [
 
 /** These suites need a machine image or take long, and run only when they are named. */
 const byNameOnly = [
-  ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak'],
+  ...['guests', 'oracle', 'injected-live', 'histories-live', 'sequences-live', 'soak', 'cib-round-trip'],
   ...['logs', 'explain', 'debian-incidents', 'failovers', 'injected', 'histories', 'sequences'],
 ]
 

@@ -20,6 +20,7 @@ export const slowTests: readonly string[] = [
   'src/cli/check/matrix.test.ts',
   'src/cli/evidence.test.ts',
   'src/cli/node/network.test.ts',
+  'src/cli/resources/configure/configure.test.ts',
   'src/cli/simulate/simulate.test.ts',
   'src/client/client.test.ts',
   'src/client/views.test.ts',

@@ -1,8 +1,11 @@
-import { execFileSync, spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { execFile, execFileSync, spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { promisify } from 'node:util'
 import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
+import { loneNode } from '../../../src/runtime/resources/operator/testing/lone-node.ts'
+import { trial } from '../../../src/runtime/resources/testing/cib.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 
 const suite = 'command-line'
@@ -19,7 +22,13 @@ const completions: Readonly<Record<string, string>> = {
   'muster resource --wat': 'muster resource --watch',
   'muster check --search de': 'muster check --search depth',
   'muster cib replace exam': 'muster cib replace example.xml',
+  'muster resource move --state node we': 'muster resource move --state node webshop',
+  'muster resource move --state node --wait webshop al': 'muster resource move --state node --wait webshop alpha',
+  'muster maintenance on --state node --node al': 'muster maintenance on --state node --node alpha',
+  'muster resource create --state node a ocf:muster:Tr': 'muster resource create --state node a ocf:muster:Trial',
 }
+
+const cib = `<cib><configuration><resources>${trial('webshop')}</resources></configuration></cib>`
 
 /** Types each line and a tab into an interactive shell on a terminal. In that shell, `muster` prints its command line. */
 const typist = `zmodload zsh/zpty
@@ -47,23 +56,29 @@ export async function commandLine(): Promise<SuiteResult> {
   const pages = path.join(folder, 'man')
   muster('manual-pages', pages, '/manual')
   const compinit = 'autoload compinit; compinit -D -u'
+  const node = await loneNode(cib)
+  symlinkSync(node.folder, path.join(folder, 'node'))
+  writeFileSync(path.join(folder, 'muster'), `#!/bin/sh\nexec '${process.execPath}' '${mainProgram}' "$@"\n`, {
+    mode: 0o755,
+  })
   const outcomes = [
-    typeInto(folder, 'bash --norc', 'source ./muster.bash'),
-    typeInto(folder, 'zsh -f', `fpath+=$PWD; ${compinit}`),
-    typeInto(folder, 'zsh -f', `${compinit}; source ./_muster`),
+    await typeInto(folder, 'bash --norc', 'source ./muster.bash'),
+    await typeInto(folder, 'zsh -f', `fpath+=$PWD; ${compinit}`),
+    await typeInto(folder, 'zsh -f', `${compinit}; source ./_muster`),
     ...readdirSync(pages).map(name => typeset(path.join(pages, name))),
   ]
+  await node.close()
   rmSync(folder, { recursive: true })
   const failures = outcomes.filter(one => one.lines.length > 0)
   const played = outcomes.length
   return { suite, played, matched: played - failures.length, looks: played, failures, leftOut: [] }
 }
 
-function typeInto(folder: string, shell: string, setup: string): Outcome {
+async function typeInto(folder: string, shell: string, setup: string): Promise<Outcome> {
   const typed = Object.keys(completions)
-  const { stdout } = spawnSync('zsh', ['-fc', typist, 'typist', shell, setup, ...typed], {
+  const { stdout } = await promisify(execFile)('zsh', ['-fc', typist, 'typist', shell, setup, ...typed], {
     cwd: folder,
-    env: { PATH: process.env.PATH, HOME: folder, TERM: 'dumb', COLUMNS: '200' },
+    env: { PATH: `${folder}:${process.env.PATH}`, HOME: folder, TERM: 'dumb', COLUMNS: '200' },
     encoding: 'utf8',
     timeout: 120_000,
   })

@@ -1,5 +1,6 @@
 import { Option } from 'commander'
 import { forAnyChange } from './changes.ts'
+import { textActions } from './configure.ts'
 import { Noun } from './noun.ts'
 import { state, withState } from './operating.ts'
 import { json, released, setExitCode, Verb, wholeNumber } from './verb.ts'
@@ -33,11 +34,12 @@ const withoutAction = released(
   ...['--rollback <epoch>', '--if-epoch <n>'].map(flags => new Option(flags).argParser(wholeNumber)),
 )
 
-export const cib: Noun = new Noun('cib', 'export or replace the configuration of a running cluster', {
+export const cib: Noun = new Noun('cib', 'show or change the configuration of a running cluster', {
   otherwise: calling(forAnyChange(withoutAction)),
   actions: [
+    ...textActions,
     calling(
-      exporting(new Verb('export', 'print the CIB', 'muster cib export --no-status > cib.xml'))
+      exporting(new Verb('export', 'print the CIB as XML', 'muster cib export --no-status > cib.xml'))
         .option(...state)
         .option(...json),
     ),

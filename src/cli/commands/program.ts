@@ -2,6 +2,7 @@ import { Argument, type Command } from 'commander'
 import { packageVersion } from '../../specs/project.ts'
 import { check } from './check.ts'
 import { cib, tools } from './cib.ts'
+import { agent, constraint, names } from './configure.ts'
 import { cluster, node, satellite } from './daemons.ts'
 import { conform, show } from './incidents.ts'
 import { explain, tour } from './learning.ts'
@@ -43,12 +44,12 @@ export const commands: Readonly<Record<string, readonly Definition[]>> = {
   'Check a cluster or a model': [check, policy, simulate, cluster],
   'Explain an incident': [explain, conform, show],
   'Run a cluster': [setup, node, satellite, reload, tools, certificates],
-  'Operate a cluster': [status, resource, maintenance, fence, property, cib, quorum, ticket],
+  'Operate a cluster': [status, resource, constraint, agent, maintenance, fence, property, cib, quorum, ticket],
   'Write a protocol': [newProject, test, evidence, mutate, run, gen, fmt, lsp],
   'Get help': [tour, completion],
 }
 
 /** Builds the parser of the command line. */
 export function program(): Command {
-  return parserOf(commands, [resources, satellites, manualPages])
+  return parserOf(commands, [resources, satellites, manualPages, names])
 }

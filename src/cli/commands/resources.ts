@@ -1,6 +1,7 @@
 import { Option } from 'commander'
 import type { ResourcesOptions } from '../resources/resources.ts'
 import { forAnyChange, timeout } from './changes.ts'
+import { deviceActions, listProperties, resourceActions } from './configure.ts'
 import { Noun } from './noun.ts'
 import { state, watch, withState } from './operating.ts'
 import { json, released, setExitCode, Verb } from './verb.ts'
@@ -44,7 +45,7 @@ const status = calling(
   () => ({}),
 )
 
-export const resource: Noun = new Noun('resource', 'show, move and change the resources of a running cluster', {
+export const resource: Noun = new Noun('resource', 'show, create, move and change the resources of a running cluster', {
   otherwise: status,
   actions: [
     status,
@@ -107,6 +108,7 @@ export const resource: Noun = new Noun('resource', 'show, move and change the re
       ).option('--node <node>', 'only on this node, for a cleanup that names no resource'),
       (cleanup: string | undefined, node: string) => ({ cleanup: cleanup ?? true, node }),
     ),
+    ...resourceActions,
   ],
 })
 
@@ -132,8 +134,9 @@ export const nodeActions: readonly Verb[] = [
   ),
 ]
 
-export const property: Noun = new Noun('property', 'change the properties of a running cluster', {
+export const property: Noun = new Noun('property', 'list or change the properties of a running cluster', {
   actions: [
+    listProperties,
     change(
       new Verb(
         'set <name=value...>',
@@ -159,7 +162,7 @@ export const maintenance: Noun = new Noun('maintenance', 'stop or resume the man
   ],
 })
 
-export const fence: Noun = new Noun('fence', 'fence or unfence a node, or list the fencing history', {
+export const fence: Noun = new Noun('fence', 'fence or unfence a node, and configure fence devices', {
   actions: [
     change(
       new Verb('reboot <node>', 'reboot the node with its fence device', 'muster fence reboot beta'),
@@ -190,6 +193,7 @@ export const fence: Noun = new Noun('fence', 'fence or unfence a node, or list t
         .option(...json),
       () => ({ fenceHistory: true }),
     ),
+    ...deviceActions,
   ],
 })
 

@@ -36,6 +36,22 @@ export interface Change {
   readonly fences?: true
   /** A note that is printed after the change. */
   readonly hint?: string
+  readonly revised?: Revised
+}
+
+/** How a command changes the text of the configuration. */
+export interface Revised {
+  readonly changed: boolean
+  readonly difference: readonly string[]
+  /** The ids of the resources that it deletes. */
+  readonly deleted: readonly string[]
+}
+
+export function revisedText({ changed, difference, deleted }: Revised, stage: 'planned' | 'made'): string {
+  if (!changed) return 'No change: the cluster has this configuration already.\n'
+  const deletions =
+    deleted.length > 0 ? [`${stage === 'made' ? 'Deleted' : 'To be deleted'}: ${deleted.join(', ')}`] : []
+  return `${[...difference, ...deletions].join('\n')}\n`
 }
 
 export interface ChangeResult {
@@ -118,11 +134,13 @@ export async function carryOut(node: Ask, change: Change, options: ChangeOptions
   if (options.dryRun) {
     const live = await liveCib(node)
     const proposal = await change.propose(node, live)
-    ;(await import('../shared/dry-run.ts')).printDryRun(live, proposal, options)
+    if (change.revised && !options.json) process.stdout.write(revisedText(change.revised, 'planned'))
+    ;(await import('../shared/dry-run.ts')).printDryRun(live, proposal, options, change.revised)
     return codes.done
   }
   const start = options.wait ? await startOf(node) : undefined
   const made = await change.make(node)
+  if (change.revised && !options.json) process.stdout.write(revisedText(change.revised, 'made'))
   const result = start && (await outcome(node, change, start, timeoutMsOf(options)))
   const { changes = [], fenced = [], unmet = [], warnings = [] } = result ?? {}
   const lines = [
@@ -133,6 +151,7 @@ export async function carryOut(node: Ask, change: Change, options: ChangeOptions
   ]
   const fields = {
     ...made,
+    ...change.revised,
     ...(result && { changes, fenced, unmet }),
     ...(warnings.length > 0 && { warnings: [...(made.warnings ?? []), ...warnings] }),
   }

@@ -50,7 +50,8 @@ export function run(options: CibOptions): Promise<number> {
     const node = nodeAt(options.state)
     if (action === 'none') return exportCib(node, options)
     if (action === 'history') return showHistory(node, options)
-    return carryOut(node, await changeOf(options), options)
+    const change = await changeOf(options)
+    return carryOut(node, (await import('./configure/revise.ts')).warningOfParameters(change), options)
   })
 }
 

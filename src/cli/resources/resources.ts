@@ -132,6 +132,9 @@ async function changeOf(action: ChangeAction, options: ResourcesOptions, pairs: 
     case 'restart':
       return restart(name, node, timeoutMsOf(options))
     case 'set':
+      return (await import('./configure/revise.ts')).warningOfParameters(
+        cibChange({ ...edit, action, resource: name, values: values() }),
+      )
     case 'meta':
       return cibChange({ ...edit, action, resource: name, values: values() })
     case 'cleanup':

@@ -5,6 +5,8 @@ export interface Tag {
   readonly name: string
   readonly attributes: Readonly<Record<string, string | number | undefined>>
   readonly children: readonly Tag[]
+  /** The content of an element without children. */
+  readonly text?: string
 }
 
 export function tag(name: string, attributes: Tag['attributes'] = {}, children: readonly Tag[] = []): Tag {
@@ -12,10 +14,11 @@ export function tag(name: string, attributes: Tag['attributes'] = {}, children: 
 }
 
 /** Prints one element per line, indented as in Pacemaker. */
-export function printXml({ name, attributes, children }: Tag, indent = ''): string {
+export function printXml({ name, attributes, children, text }: Tag, indent = ''): string {
   let open = `${indent}<${name}`
   for (const [key, value] of Object.entries(attributes))
     if (value !== undefined) open += ` ${key}="${escapeAttribute(String(value))}"`
+  if (text !== undefined) return `${open}>${escapeAttribute(text)}</${name}>\n`
   if (children.length === 0) return `${open}/>\n`
   return `${open}>\n${children.map(child => printXml(child, `${indent}  `)).join('')}${indent}</${name}>\n`
 }

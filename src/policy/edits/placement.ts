@@ -170,7 +170,7 @@ function lifetimeRule(
 }
 
 /** Schemas before 3.7 know only the old name, and Pacemaker's tools validate what they read. */
-function promotedName({ attributes }: Element): string {
+export function promotedName({ attributes }: Element): string {
   return /^pacemaker-([0-2]\.\d+|3\.[0-6])$/.test(attributes['validate-with'] ?? '') ? 'Master' : 'Promoted'
 }
 

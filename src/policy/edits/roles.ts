@@ -96,7 +96,7 @@ export function heldByRestart(root: Element): readonly string[] {
   ]
 }
 
-function isRestartSet(set: Element): boolean {
+export function isRestartSet(set: Element): boolean {
   return set.name === 'meta_attributes' && idOf(set).startsWith('cli-restart-')
 }
 

@@ -59,6 +59,12 @@ export const operatorVerbs = {
   'resources-wait': { timeout },
   /** Answers when the resource is active again. The restart continues if the client disconnects. */
   'resources-restart': { resource: printableName, node, timeout, dryRun: optional(flag) },
+  agents: {},
+  'agent-metadata': {
+    standard: printableName,
+    provider: text('a provider, or an empty text', /^[^\p{C}]{0,255}$/u),
+    type: printableName,
+  },
 } satisfies Verbs
 
 export const defaultWaitMs = 600_000

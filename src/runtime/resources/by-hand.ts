@@ -14,6 +14,8 @@ export interface ByHand {
   readonly run: (action: ManualAction) => Promise<ManualResult>
   /** The fence devices that can fence this node. Devices without a static list of hosts are asked. */
   readonly devicesFor: (node: string) => Promise<readonly string[]>
+  /** Whether the agent of any fence device is installed. */
+  readonly hasFenceAgent: () => boolean
 }
 
 interface ManualAction {
@@ -64,5 +66,10 @@ export function byHand({ cluster, here, executor, log }: ResourceContext): ByHan
     return able
   }
 
-  return { run, devicesFor }
+  const hasFenceAgent = (): boolean =>
+    cluster().cib.resources.items.some(
+      one => one.class === 'stonith' && !executor.whyMissing?.({ ...one, standard: one.class }),
+    )
+
+  return { run, devicesFor, hasFenceAgent }
 }

@@ -1,8 +1,10 @@
 import path from 'node:path'
 import type { Announced } from '../../../gen/cluster/messages.ts'
+import type { Element } from '../../formats/cib/xml.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { replaceFile } from '../host/files.ts'
+import { writeCheckpoint } from './cib/checkpoints.ts'
 import type { ResourceContext } from './context.ts'
 import { limitationNotes } from './unsupported.ts'
 
@@ -19,7 +21,11 @@ const withoutPosition = (note: string): string => note.replace(/:\d+:\d+/, '')
  * Logs the unsupported features that are new in each CIB, and copies its XML to the state folder for the operator, since the state file
  * has it encrypted. Muster never reads that copy.
  */
-export function currentCib(folder: string, { cluster, system, log }: ResourceContext): Listener {
+export function currentCib(
+  folder: string,
+  { cluster, system, log }: ResourceContext,
+  exported: () => Element,
+): Listener {
   const file = path.join(folder, 'current-cib.xml')
   let last: string | undefined
   let written: string | undefined
@@ -50,6 +56,7 @@ export function currentCib(folder: string, { cluster, system, log }: ResourceCon
     if (last === undefined || last === written) return
     try {
       replaceFile(system.files, file, decrypted(last))
+      writeCheckpoint(system.files, folder, exported)
       written = last
       failing = false
     } catch (error) {

@@ -1,5 +1,4 @@
-import { childrenOf, readXml, within } from '../../formats/cib/xml.ts'
-import { isTrue } from '../../policy/blocks.ts'
+import { readAgentMetadata } from '../../formats/cib/agent-metadata.ts'
 import type { Operation } from './agents/operation.ts'
 import type { Executor } from './agents/run.ts'
 
@@ -22,13 +21,11 @@ export function agentMetadata(executor: Executor): (operation: Operation) => Pro
     const asked = { resource: agent, task: 'meta-data', timeout, meta: new Map() }
     const { status, output = '' } = await executor.run({ ...operation, ...asked })
     if (status !== 0) answers.delete(agent)
-    // Skip to the root element: agents declare a DOCTYPE, which the XML reader rejects.
-    const { root } = readXml(output.slice(Math.max(0, output.indexOf('<resource-agent'))), agent)
-    const parameters = childrenOf(within(root, 'parameters'), 'parameter').map(one => one.attributes)
-    const reloads = childrenOf(within(root, 'actions'), 'action').some(one => one.attributes.name === 'reload-agent')
+    const { parameters = [], actions = [] } = readAgentMetadata(output) ?? {}
+    const reloads = actions.some(one => one.name === 'reload-agent')
     return {
       settles: parameters.some(one => one.name === 'settling_stop'),
-      reloadable: new Set(parameters.flatMap(one => (reloads && isTrue(one.reloadable) ? (one.name ?? []) : []))),
+      reloadable: new Set(parameters.flatMap(one => (reloads && one.reloadable ? one.name : []))),
     }
   }
 

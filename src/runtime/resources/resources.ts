@@ -11,6 +11,7 @@ import { every } from '../host/clock.ts'
 import type { Log } from '../host/log.ts'
 import type { DiskSpace } from '../host/store.ts'
 import { actionCounts } from './action-counts.ts'
+import { agentRequests } from './agent-requests.ts'
 import type { AgentSystem } from './agents/program.ts'
 import { printable } from './agents/results.ts'
 import type { Executor } from './agents/run.ts'
@@ -141,6 +142,7 @@ export function createResources(options: ResourcesOptions): Resources {
     ...answering(verbs, requests.ask),
     ...cibHandlers(requests.editor, options),
     ...siteRequests(options),
+    ...agentRequests(executor),
     ...attributes.requests,
     ...manual.requests,
     ...operator.requests,
@@ -155,7 +157,7 @@ export function createResources(options: ResourcesOptions): Resources {
       attributes,
       running,
       dispatching(context),
-      currentCib(options.folder, context),
+      currentCib(options.folder, context, requests.editor.current),
       departureRecorder(options.folder, controller, context),
       revisionLog(options.folder, context),
       sbd,

@@ -90,7 +90,7 @@ function between(name: string, head: Attributes, words: Words, suffix: string, s
 
 /** `NAME[:ROLE]` or `NAME[:ACTION]` */
 function operand(word: string, suffix: string, { start }: Words): readonly [string, string | undefined] {
-  const [id = '', qualifier] = word.split(':')
+  const [id = '', qualifier] = word.split(/:(.*)/s)
   if (qualifier !== undefined && !(suffix === 'role' ? roles : actions).test(qualifier))
     throw new ParseError(start, `"${qualifier.slice(0, 60)}" is not a valid ${suffix}`)
   return [id, suffix === 'role' ? capitalised(qualifier) : qualifier?.toLowerCase()]

@@ -147,6 +147,37 @@ function bundle(words: Words, draft: Draft): void {
   }
 }
 
+/** `ID PATH [attributes …] [meta …] [select KIND…] [to RECIPIENT | to { RECIPIENT [attributes …] [meta …] }]…` */
+export function readAlert(words: Words): DraftElement {
+  const head = { id: words.need('a name'), path: words.need('the path of an agent', /./) }
+  const alert = element('alert', words.start, { ...head, ...words.attributes(/^description=/) })
+  for (sets(words, alert); words.more; sets(words, alert)) {
+    const at = words.position
+    if (words.take('select')) {
+      append(alert, element('select', at, {}, selection(words)))
+      continue
+    }
+    words.need('"to" or "select"', 'to')
+    const braced = words.take('{')
+    const value = words.need('a recipient', /^/)
+    sets(words, append(alert, element('recipient', at, { value, ...words.attributes(/^description=/) })))
+    if (braced) words.need('"}"', '}')
+  }
+  return alert
+}
+
+function selection(words: Words): DraftElement[] {
+  const kinds: DraftElement[] = []
+  while (words.sees(/^(?:nodes|fencing|resources|attributes)$/) && !words.sees(/=/, 1)) {
+    const kind = element(`select_${words.take(/./)}`, words.start)
+    kinds.push(kind)
+    if (!words.take('{')) continue
+    kind.children = words.all(/^[^}]+$/).map(name => element('attribute', kind, { name }))
+    words.need('"}"', '}')
+  }
+  return kinds
+}
+
 export function addToBundle(bundle: DraftElement, one: DraftElement): void {
   const holder = entry({ 'port-mapping': 'network', 'storage-mapping': 'storage' }, one.name)
   if (holder) append(section(bundle, holder, one), one)
@@ -233,7 +264,7 @@ export function readCrmXml(xml: string, at: Position, draft: Draft): void {
   else throw new ParseError(at, `the text does not show where this ${one.name} belongs`)
 }
 
-function sectionFor(one: DraftElement): string | undefined {
+export function sectionFor(one: DraftElement): string | undefined {
   if (one.name !== 'meta_attributes')
     return entry({ cluster_property_set: 'crm_config', alert: 'alerts', tag: 'tags' }, one.name)
   const ofOperations = descendants(one).some(

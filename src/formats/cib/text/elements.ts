@@ -83,7 +83,7 @@ export function readAgent(words: Words): Attributes {
   return agentOf(words.need('an agent', /^[\w/][^=\s]*$/))
 }
 
-const nameless = /^(?:operations|docker|podman|rkt|network|storage)$/
+const nameless = /^(?:operations|docker|podman|rkt|network|storage|select\w*|#\w+)$/
 
 /** Gives an id to each element in a section that needs one. */
 export function assignIds(sections: readonly DraftElement[]): void {

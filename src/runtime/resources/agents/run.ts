@@ -2,6 +2,7 @@ import { concealing } from '../../../formats/cib/secrets.ts'
 import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
 import { agentLog } from './agent-log.ts'
 import { fenceDevices } from './fence-devices.ts'
+import { installedAgents } from './installed.ts'
 import { type Agent, whyMissing } from './missing.ts'
 import { runOcf } from './ocf.ts'
 import { type ActionResult, type Fencing, type Operation, statuses } from './operation.ts'
@@ -46,6 +47,7 @@ export interface Executor {
   readonly fence: (fencing: Fencing) => Promise<ActionResult>
   /** Why this agent cannot run on this node, if it cannot. */
   readonly whyMissing?: (agent: Agent) => string | undefined
+  readonly installed?: () => readonly string[]
   /** Cancels all running and queued actions. Later actions are cancelled at once. */
   readonly close: () => Promise<void>
 }
@@ -160,6 +162,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
       return enqueue(request, device.parameters, control => devices.fence({ ...fencing, timeout }, control))
     },
     whyMissing: agent => whyMissing(agent, paths),
+    installed: () => installedAgents(paths),
     close: actions.close,
   }
 }

@@ -1,6 +1,7 @@
 import { applyPatchset } from '../../../formats/cib/patchset.ts'
 import { printVerbatim, readVerbatim, updating } from '../../../formats/cib/verbatim.ts'
 import { childrenOf, type Element, within } from '../../../formats/cib/xml.ts'
+import { isDrbdBan } from '../../../policy/edits/running-state.ts'
 
 // The effect of a patch or a rollback on an exported CIB.
 
@@ -42,7 +43,7 @@ export function patchSummary(patch: Element): string {
 /** The constraints with which DRBD's fence-peer handler keeps an outdated copy from being promoted. */
 export function drbdBansIn(root: Element): readonly Element[] {
   const locations = childrenOf(within(root, 'configuration', 'constraints'), 'rsc_location')
-  return locations.filter(({ attributes }) => attributes.id?.startsWith('drbd-fence-by-handler'))
+  return locations.filter(isDrbdBan)
 }
 
 /** Warns of each such constraint that a replacement of the whole CIB removes. */

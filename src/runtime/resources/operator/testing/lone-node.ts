@@ -9,6 +9,7 @@ import { controllerStack } from '../../../../specs/stacks.ts'
 import { configureNode } from '../../../control/configure.ts'
 import { controlPath, openControl } from '../../../control/control.ts'
 import { withTools } from '../../../pacemaker-tools/service.ts'
+import { installedAgents } from '../../agents/installed.ts'
 import { whyMissing } from '../../agents/missing.ts'
 import type { ActionResult, Operation } from '../../agents/operation.ts'
 import { findIn } from '../../agents/paths.ts'
@@ -64,7 +65,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
   }
 
   async function run({ task, resource }: Operation): Promise<ActionResult> {
-    if (task === 'meta-data') return { status: 0, code: 0 }
+    if (task === 'meta-data') return results.get(`${task} ${resource}`) ?? { status: 0, code: 0 }
     if (task === 'monitor') return { status: 0, code: active.has(resource) ? 0 : 7 }
     calls.push(`${task} ${resource}`)
     const result = (await results.get(`${task} ${resource}`)) ?? { status: 0, code: 0 }
@@ -85,6 +86,7 @@ export async function loneNode(cib: string): Promise<LoneNode> {
     executor: {
       run,
       whyMissing: agent => whyMissing(agent, paths),
+      installed: () => installedAgents(paths),
       fence: async () => ({ status: 0, code: 1 }),
       close: async () => undefined,
     },

@@ -1,0 +1,179 @@
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { type LoneNode, loneNode } from '../../../runtime/resources/operator/testing/lone-node.ts'
+import { trial } from '../../../runtime/resources/testing/cib.ts'
+import { muster } from '../../../testing/muster.ts'
+
+const login =
+  '<instance_attributes id="own"><!-- ours --><nvpair id="pw" name="password" value="hunter2"/><nvpair id="port" name="port" value="80"/></instance_attributes>'
+const cib = `<cib validate-with="pacemaker-3.0"><configuration>
+<crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+<nodes/><resources><group id="site">${trial('address')}${trial('web', login)}</group></resources><constraints/></configuration></cib>`
+const metadata = `<resource-agent><parameters><parameter name="port" required="1"/><parameter name="password"/></parameters>
+<actions><action name="start" timeout="45s"/><action name="monitor" timeout="25s" interval="15s"/></actions></resource-agent>`
+
+let node: LoneNode
+beforeEach(async () => {
+  node = await loneNode(cib)
+  node.results.set('meta-data ocf:muster:Trial', Promise.resolve({ status: 0, code: 0, output: metadata }))
+})
+afterEach(() => {
+  vi.unstubAllEnvs()
+  return node.close()
+})
+
+const typed = (line: string): ReturnType<typeof muster> => muster(...line.split(' '), '--state', node.folder)
+async function done(line: string): Promise<string> {
+  const { status, stdout, stderr } = await typed(line)
+  expect(status, `${line}: ${stderr}`).toBe(0)
+  return stdout
+}
+const exported = (): Promise<string> => done('cib export --no-status')
+function saved(text: string | Buffer): string {
+  writeFileSync(path.join(node.folder, 'a.crm'), text)
+  return path.join(node.folder, 'a.crm')
+}
+async function refused(line: string, why: string, status = 1): Promise<void> {
+  const before = await exported()
+  expect(await typed(line)).toEqual({ status, stdout: '', stderr: expect.stringContaining(why) })
+  expect(await exported()).toBe(before)
+}
+
+test('a masked text changes only what was edited, and only once', async () => {
+  const [text, before] = [await done('cib show'), await exported()]
+  expect(text).toContain('params password=****** port=80')
+  const file = saved(Buffer.from(`\ufeff${text.replace('port=80', 'port=81').replaceAll('\n', '\r\n')}`, 'utf16le'))
+  expect(await typed(`cib diff ${file}`)).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('+   params password=****** port=81'),
+  })
+  expect(await done(`cib apply ${file} --dry-run`)).toMatch(
+    /port=81\nThe cluster would:\n.*Restart +web.*single fault/s,
+  )
+  expect(JSON.parse(await done(`cib apply ${file} --json`))).toMatchObject({ changed: true, epoch: 1 })
+  expect(await exported()).toBe(before.replace('"80"', '"81"').replace(' epoch="0"', ' epoch="1"'))
+  expect(JSON.parse(await done(`cib apply ${file} --json`))).toMatchObject({ changed: false, epoch: 1 })
+  expect(await done(`cib diff ${file}`)).toContain('No change')
+})
+
+test('a new password is a difference, but is not printed', async () => {
+  const text = await done('cib show')
+  const printed = await done(`cib apply ${saved(text.replace('******', 'swordfish'))}`)
+  expect(printed).toMatch(/^\+ +params password=\*{6} /m)
+  expect(await done('cib show --show-secrets')).toContain('password=swordfish')
+  await refused(`cib apply ${saved(text.replaceAll('web', 'www'))}`, 'a.crm:4:10: password is masked', 4)
+})
+
+test('an old file keeps what operators and agents have set since', async () => {
+  await done('node attribute alpha db-data-status=LATEST rack=1')
+  const text = await done('cib show')
+  for (const line of ['node standby alpha', 'resource ban site alpha', 'resource disable web', 'maintenance on'])
+    await done(line)
+  await done('node attribute alpha db-data-status=DISCONNECT role=copy')
+  await done('constraint location site alpha --score -INFINITY --id drbd-fence-by-handler-r0-site')
+  const before = await exported()
+  expect(await typed(`cib apply ${saved(text)}`)).toMatchObject({
+    stdout: expect.stringContaining('No change'),
+    stderr: expect.stringContaining('web keeps its target-role'),
+  })
+  await done(`cib apply ${saved(text.replace('rack=1', 'rack=2 standby=off').replace('port=80', 'port=81'))}`)
+  const linesOf = (xml: string): string[] => xml.split('\n').slice(1).sort()
+  expect(linesOf(await exported())).toEqual(linesOf(before.replace('value="1"', 'value="2"').replace('"80"', '"81"')))
+  await refused(`cib apply ${saved(text.replace('site', 'shop'))}`, 'must stay in site', 4)
+})
+
+test('a file deletes resources only with consent, and stops them in their order', async () => {
+  const file = saved('property stonith-enabled=false\n')
+  await refused(`cib apply ${file}`, 'would delete site, address, web')
+  expect(await done(`cib apply ${file} --dry-run`)).toMatch(/To be deleted: site, address, web.*Stop +web/s)
+  await done(`cib apply ${file} --allow-delete --wait`)
+  expect(node.calls).toEqual(['stop web', 'stop address'])
+  expect(await exported()).toContain('<resources/>')
+})
+
+test.each([
+  ['order o Mandatory: web adress', 'a.crm:1:1: <rsc_order> o'],
+  ['location l web 5: alpah', 'a.crm:1:1: there is no node alpah; did you mean alpha?'],
+  ['primitive b ocf:muster:Trial prot=1', 'a.crm:1:30: b: ocf:muster:Trial has no parameter prot; did you mean port?'],
+  ['primitive b ocf:muster:Trial port=1 op stop timout=5', 'did you mean timeout?'],
+  ['primitive b ocf:muster:Trail', 'did you mean ocf:muster:Trial?'],
+  ['property no-quorum-polcy=stop', 'write no-quorum-policy'],
+])('a file with "%s" is refused', async (line, why) => {
+  await refused(`cib apply ${saved(`${line}\n${await done('cib show')}`)}`, why)
+})
+
+test('an edit can delete a value that a command has set, and a refused one is kept', async () => {
+  await done('resource disable web')
+  vi.stubEnv('VISUAL', "sed -i 's/target-role=Stopped//'")
+  await done('cib edit')
+  expect(await exported()).not.toContain('target-role')
+  vi.stubEnv('VISUAL', 'echo nonsense >>')
+  const [, file = ''] = /kept in (.*)/.exec((await typed('cib edit')).stderr) ?? []
+  expect(readFileSync(file, 'utf8')).toContain('nonsense')
+  rmSync(path.dirname(file), { recursive: true })
+})
+
+test('a new resource is checked against its agent, and gets its timeouts', async () => {
+  await refused('resource create db Trial', 'needs the parameter port')
+  await refused('resource create web Trial port=1', 'web exists already')
+  expect(
+    await done('resource create db Trial port=1 op monitor interval=5s on-fail=demote --group site --wait'),
+  ).toMatch(
+    /\+ group site address web db.*interval=5s timeout=25s.*op start timeout=45s.*schema becomes pacemaker-3.4.*Start +db/s,
+  )
+  expect(await typed('resource set db prot=2')).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('did you mean port?'),
+  })
+})
+
+test('constraints follow a resource into its clone, and are deleted with it', async () => {
+  await done('resource create db Trial port=1 --disabled')
+  await done('constraint order db site')
+  await done('resource clone db --promotable notify=true')
+  await done('constraint colocation site db-clone:Promoted --score 5')
+  expect(await done('constraint list')).toBe(
+    'order site-after-db Mandatory: db-clone site\ncolocation site-with-db-clone 5: site db-clone:Promoted\n',
+  )
+  await done('constraint delete site-with-db-clone')
+  expect(await done('resource delete db')).toContain('Deleted: db-clone, db')
+  expect(await done('constraint list')).toBe('')
+})
+
+test('a group or clone can be taken apart', async () => {
+  for (const line of ['clone site', 'unclone site', 'ungroup site', 'group shop web address'])
+    await done(`resource ${line}`)
+  expect(await done('names resource')).toBe('shop\nweb\naddress\n')
+  await refused('resource group other web', 'web is already in shop')
+})
+
+test('a resource that does not stop is not deleted', async () => {
+  await done('maintenance on')
+  await refused('resource delete web', 'use --no-stop')
+  await done('maintenance off')
+  node.results.set('stop web', Promise.resolve({ status: 0, code: 1 }))
+  expect(await typed('resource delete web')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('Disabled, but not deleted: web'),
+  })
+  expect(await done('resource delete web --no-stop')).toContain('Deleted: web')
+})
+
+test('a level goes with any of its devices', async () => {
+  for (const line of [
+    'create a fence_muster',
+    'create b fence_muster',
+    'create-level alpha 1 a',
+    'create-level alpha 2 a b',
+  ])
+    await done(`fence ${line}`)
+  await refused('fence create-level alpha 3 web', 'there is no fence device web')
+  await done('fence delete b')
+  expect(JSON.parse(await done('fence list --json'))).toMatchObject({
+    devices: [{ id: 'a' }],
+    levels: [{ devices: 'a' }],
+  })
+  await done('fence delete-level alpha 1')
+  expect(await done('fence list')).not.toContain('fencing_topology')
+})

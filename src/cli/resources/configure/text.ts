@@ -1,0 +1,145 @@
+// The commands `muster cib show`, `diff`, `apply` and `edit`.
+
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { createInterface } from 'node:readline/promises'
+import { differenceOf } from '../../../formats/cib/crm/difference.ts'
+import { printObjects, type Secrets } from '../../../formats/cib/crm/print.ts'
+import { readObjects } from '../../../formats/cib/crm/read.ts'
+import { maxCharacters } from '../../../formats/cib/crm/statements.ts'
+import { schemaErrors } from '../../../formats/cib/schema/validate.ts'
+import { ParseError } from '../../../formats/cib/text/words.ts'
+import type { Element } from '../../../formats/cib/xml.ts'
+import { bytesOf } from '../../../formats/input/files.ts'
+import { xmlTextIn } from '../../../formats/input/xml-text.ts'
+import { applied, type Origin } from '../../../policy/edits/apply.ts'
+import { shownObjects } from '../../../policy/edits/running-state.ts'
+import type { Edit } from '../../../policy/edits/tree.ts'
+import { Refusal } from '../../../runtime/control/control.ts'
+import type { Ask } from '../../shared/live.ts'
+import { codes, Misuse, revisedText } from '../change.ts'
+import { mistakeLines, type ReviseOptions, revise, revisedBetween, storedCib } from './revise.ts'
+
+export interface TextOptions extends ReviseOptions {
+  readonly showSecrets?: boolean
+  readonly epoch?: number
+  readonly allowDelete?: boolean
+}
+
+const secretsOf = ({ showSecrets }: TextOptions): Secrets => (showSecrets ? 'shown' : 'masked')
+const nameOf = (file: string): string => (file === '-' ? 'standard input' : file)
+
+export async function show(node: Ask, options: TextOptions): Promise<number> {
+  const root = await storedCib(node, options.epoch)
+  const text = printObjects(shownObjects(root), secretsOf(options))
+  process.stdout.write(options.json ? `${JSON.stringify({ text, epoch: Number(root.attributes.epoch) })}\n` : text)
+  return codes.done
+}
+
+/** As diff(1), it exits with 1 if there is a difference. */
+export async function diff(node: Ask, options: TextOptions, file: string): Promise<number> {
+  const edit = applying(file, 'file')
+  const before = await storedCib(node)
+  const after = edit(before)
+  const invalid = mistakeLines(schemaErrors(after, before), nameOf(file))
+  if (invalid.length > 0) throw new Misuse(invalid.join('\n'))
+  const revised = {
+    ...revisedBetween(before, after),
+    ...(options.showSecrets && { difference: differenceOf(before, after, 'shown') }),
+  }
+  process.stdout.write(options.json ? `${JSON.stringify(revised)}\n` : revisedText(revised, 'planned'))
+  return Number(revised.changed)
+}
+
+export function apply(node: Ask, options: TextOptions, file: string): Promise<number> {
+  const revision = { summary: `apply ${path.basename(nameOf(file))}`, edit: applying(file, 'file'), file: nameOf(file) }
+  return revise(node, { ...revision, confirm: confirming(options) }, options)
+}
+
+/** The edited file is kept unless it has been applied. */
+export async function edit(node: Ask, options: TextOptions): Promise<number> {
+  const opened = await storedCib(node)
+  const file = path.join(mkdtempSync(path.join(tmpdir(), 'muster-edit-')), 'cib.crm')
+  writeFileSync(file, printObjects(shownObjects(opened), secretsOf(options)), { mode: 0o600 })
+  let isKept = true
+  try {
+    const code = await editUntilAccepted(node, opened, file, options)
+    isKept = options.dryRun === true
+    return code
+  } finally {
+    if (isKept) process.stderr.write(`Your text is kept in ${file}\n`)
+    else rmSync(path.dirname(file), { recursive: true })
+  }
+}
+
+async function editUntilAccepted(node: Ask, opened: Element, file: string, options: TextOptions): Promise<number> {
+  const editor = process.env.VISUAL || process.env.EDITOR || 'vi'
+  if (spawnSync('sh', ['-c', `${editor} "$1"`, 'sh', file], { stdio: 'inherit' }).status !== 0)
+    throw new Refusal(`the editor (${editor}) has failed, so nothing was changed`)
+  const textOf = (root: Element): string => printObjects(shownObjects(root), 'shown')
+  if (textOf(await storedCib(node)) !== textOf(opened))
+    throw new Refusal(
+      'the configuration has changed meanwhile. Compare your text with muster cib diff, and then apply it',
+    )
+  try {
+    return await revise(
+      node,
+      { summary: 'edit', edit: applying(file, 'edit'), file, confirm: confirming(options) },
+      options,
+    )
+  } catch (error) {
+    if (!(error instanceof Refusal || error instanceof Misuse) || !(await agrees(`${error.message}\nEdit it again?`)))
+      throw error
+    return editUntilAccepted(node, opened, file, options)
+  }
+}
+
+function applying(file: string, origin: Origin): Edit {
+  const objects = positioned(file, () => readObjects(textIn(file)))
+  // A failed command in a pipe leaves an empty text.
+  if (objects.length === 0) throw new Misuse(`${nameOf(file)} defines nothing`)
+  let isFirst = true
+  return before => {
+    const { root, notes } = positioned(file, () => applied(before, objects, origin))
+    if (isFirst) for (const note of notes) process.stderr.write(`note: ${note}\n`)
+    isFirst = false
+    return root
+  }
+}
+
+function textIn(file: string): string {
+  try {
+    return xmlTextIn(bytesOf(file, 2 * maxCharacters), 'exact')
+  } catch (error) {
+    throw new Misuse(`${nameOf(file)} cannot be read: ${(error as Error).message.replace(/, or begin it with.*/, '')}`)
+  }
+}
+
+function positioned<T>(file: string, read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    throw error instanceof ParseError
+      ? new Misuse(`${nameOf(file)}:${error.at.line}:${error.at.column}: ${error.message}`)
+      : error
+  }
+}
+
+function confirming({ allowDelete }: TextOptions): (deleted: readonly string[]) => Promise<void> {
+  return async deleted => {
+    if (allowDelete || (await agrees(`Stop and delete ${deleted.join(', ')}?`))) return
+    throw new Refusal(`this would delete ${deleted.join(', ')}. Nothing was changed; to agree, use --allow-delete`)
+  }
+}
+
+/** Without a terminal, or at the end of its input, the answer is no. */
+async function agrees(question: string): Promise<boolean> {
+  if (!process.stdin.isTTY || !process.stderr.isTTY || process.stdin.readableEnded) return false
+  process.stderr.write(`${question} [y/N] `)
+  const lines = createInterface({ input: process.stdin })
+  const { value = '' } = await lines[Symbol.asyncIterator]().next()
+  lines.close()
+  return /^y(?:es)?$/i.test(value.trim())
+}

@@ -1,0 +1,156 @@
+import { meaningOf, references, targetsIn } from '../../formats/cib/crm/meaning.ts'
+import {
+  byKey,
+  type CibObject,
+  keyOf,
+  memberIdsOf,
+  objectsOf,
+  optionSections,
+  withObjects,
+} from '../../formats/cib/crm/objects.ts'
+import { type Ids, reconciled } from '../../formats/cib/crm/reconcile.ts'
+import { namesIn } from '../../formats/cib/read-cib.ts'
+import { descendants } from '../../formats/cib/text/elements.ts'
+import { ParseError } from '../../formats/cib/text/words.ts'
+import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
+import { fitted } from './fit.ts'
+import { isRestartSet } from './roles.ts'
+import { isDrbdBan, isEmptySet, isSetByCommand, isState, isStatePair, withoutState } from './running-state.ts'
+import { idOf, withChild } from './tree.ts'
+
+export interface Applied {
+  readonly root: Element
+  /** The ways in which the result differs from the text. */
+  readonly notes: readonly string[]
+}
+
+/** A `file` may be older than the commands that operators have given. An `edit` began with the present text. */
+export type Origin = 'file' | 'edit'
+
+interface Context extends Ids {
+  readonly origin: Origin
+  readonly notes: string[]
+}
+
+/** Makes the objects of a text the configuration, and keeps the running state. An object whose meaning stays is not touched. */
+export function applied(root: Element, text: readonly CibObject[], origin: Origin): Applied {
+  const old = byKey(objectsOf(root))
+  const named = byKey(text)
+  const given = text.map(one => identified(one, old, named))
+  const elements = text.flatMap(one => descendants(one.element)).filter(one => !references.includes(one.name))
+  const context: Context = { origin, notes: [], targets: targetsIn(given), claimed: new Set(elements.map(idOf)) }
+  const objects = given.flatMap(one => {
+    const before = old.get(keyOf(one))
+    noteIgnored(one, before, context)
+    return isState(one) ? [] : updated(withoutState(one), before?.section === one.section ? before : undefined, context)
+  })
+  const defined = byKey(objects)
+  let previous: CibObject | undefined
+  for (const [key, one] of old) {
+    const left = defined.has(key) ? undefined : remainderOf(one, old, defined, context)
+    if (left) objects.splice(previous ? objects.indexOf(previous) + 1 : 0, 0, left)
+    previous = left ?? defined.get(key) ?? previous
+  }
+  return { root: fitted(withObjects(root, objects), root), notes: context.notes }
+}
+
+type Objects = ReadonlyMap<string, CibObject>
+
+/** A node takes its id from the cluster, and defaults without a name stand for the cluster's first such set. */
+function identified(one: CibObject, old: Objects, named: Objects): CibObject {
+  const { section, element } = one
+  const withId = (id: string): CibObject => ({
+    section,
+    element: { ...element, attributes: { ...element.attributes, id } },
+  })
+  if (section === 'nodes') {
+    const known = old.get(keyOf(one))
+    if (known) return withId(idOf(known.element))
+    if (element.attributes.type === 'remote' && idOf(element)) return one
+    throw new ParseError(element, `the cluster has no ${keyOf(one)}; its nodes are those of corosync.conf`)
+  }
+  if (!optionSections.includes(section) || idOf(element) || element.attributes['id-ref']) return one
+  const first = [...old].find(([key, other]) => other.section === section && !named.has(key) && !isState(other))
+  return withId(first?.[0] ?? `${section}-options`)
+}
+
+function updated({ section, element }: CibObject, old: CibObject | undefined, context: Context): CibObject {
+  let made = reconciled(element, old && withoutState(old).element, context)
+  if (!old) return { section, element: made }
+  const isUnchanged = (from: CibObject): boolean =>
+    meaningOf(made, context.targets) === meaningOf(from.element, context.targets)
+  if (isUnchanged(withoutState(old))) return old
+  const named = new Set(pairsOf(made).map(([set, pair]) => `${set.name} ${pair.attributes.name}`))
+  for (const [set, pair] of pairsOf(old.element)) {
+    const { name } = pair.attributes
+    const isOmitted = context.origin === 'file' && !named.has(`${set.name} ${name}`) && !within(set, 'rule')
+    if (isStatePair(section, set, pair)) made = withKept(made, set, pair)
+    else if (isOmitted && isSetByCommand(section, set, pair)) {
+      made = withKept(made, set, pair)
+      context.notes.push(`${keyOf(old)} keeps its ${name}, which the text does not set`)
+    }
+  }
+  made = { ...made, children: [...made.children, ...old.element.children.filter(isRestartSet)] }
+  return isUnchanged(old) ? old : { section, element: made }
+}
+
+function pairsOf(object: Element): (readonly [set: Element, pair: Element])[] {
+  const sets = [object, ...object.children].filter(one => !isRestartSet(one))
+  return sets.flatMap(set => childrenOf(set, 'nvpair').map(pair => [set, pair] as const))
+}
+
+/** Puts a pair back into the successor of its set. */
+function withKept(object: Element, set: Element, pair: Element): Element {
+  if (object.name === set.name) return withChild(object, undefined, pair)
+  const successor = childrenOf(object, set.name).find(one => idOf(one) === idOf(set))
+  const rules = [...childrenOf(set, 'rule')]
+  // A rule that the text adds must not apply to the pair.
+  if (successor && within(successor, 'rule') && rules.length === 0)
+    return withChild(object, undefined, { ...set, attributes: {}, children: [pair] })
+  return withChild(object, successor, withChild(successor ?? { ...set, children: rules }, undefined, pair))
+}
+
+/** What stays of an object that the text does not define. */
+function remainderOf(one: CibObject, old: Objects, defined: Objects, context: Context): CibObject | undefined {
+  const { section, element } = one
+  if (section === 'nodes' || isEmptySet(one) || (isState(one) && namesIn(element).every(id => defined.has(id))))
+    return one
+  if (isDrbdBan(element)) refuseRenamedClone(one, old, defined)
+  if (section !== 'crm_config' || within(element, 'rule')) return undefined
+  const others = [...defined.values()].flatMap(other => (other.section === section ? other.element.children : []))
+  const children = element.children.filter(
+    pair => !others.some(other => other.attributes.name === pair.attributes.name),
+  )
+  const rest = updated(
+    { section, element: { ...element, children: [] } },
+    { section, element: { ...element, children } },
+    context,
+  )
+  return within(rest.element, 'nvpair') ? rest : undefined
+}
+
+/** DRBD's handler finds its ban by the name of the clone, so that name must not change while a copy is outdated. */
+function refuseRenamedClone({ element: ban }: CibObject, old: Objects, defined: Objects): void {
+  const clone = old.get(ban.attributes.rsc ?? '')?.element
+  const [disk] = (clone ? memberIdsOf(clone) : []).flatMap(id => defined.get(id) ?? [])
+  if (!disk) return
+  throw new ParseError(
+    disk.element,
+    `${keyOf(disk)} must stay in ${ban.attributes.rsc} while ${idOf(ban)} bans an outdated copy`,
+  )
+}
+
+/** The output of crmsh contains running state. It is reported where it differs from the cluster's. */
+function noteIgnored(one: CibObject, old: CibObject | undefined, { targets, notes }: Context): void {
+  const note = (at: Element, what: string): void =>
+    void notes.push(`line ${at.line} does not set ${what}, which is part of the running state`)
+  if (isState(one)) {
+    if (!old || meaningOf(old.element, targets) !== meaningOf(one.element, targets)) note(one.element, keyOf(one))
+    return
+  }
+  const values = new Map(old && pairsOf(old.element).map(([, { attributes }]) => [attributes.name, attributes.value]))
+  for (const [set, pair] of pairsOf(one.element)) {
+    const { name = '', value } = pair.attributes
+    if (isStatePair(one.section, set, pair) && values.get(name) !== value) note(pair, name)
+  }
+}
