@@ -1,7 +1,8 @@
-import { existsSync } from 'node:fs'
+import { existsSync, rmSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { controlPath } from '../runtime/control/control.ts'
 import { systemFolders } from '../runtime/control/state-folder.ts'
+import { realFiles } from '../runtime/host/files.ts'
 import {
   byDpkg,
   byRenaming,
@@ -10,7 +11,11 @@ import {
   removeWrappers,
   wrappedTools,
 } from '../runtime/pacemaker-tools/installation.ts'
+import { pacemakersCib } from '../runtime/pacemaker-tools/queries.ts'
+import { hasStandIn, installStandIn, removeStandIn, standInUnit } from '../runtime/pacemaker-tools/stand-in-unit.ts'
 import { isWrapper } from '../runtime/resources/agents/tool-folder.ts'
+import { checkpointLink, writeCheckpoint } from '../runtime/resources/cib/checkpoints.ts'
+import { cibIn, nodeAt } from './shared/live.ts'
 import { refuse } from './shared/refuse.ts'
 
 interface ToolsOptions {
@@ -29,20 +34,43 @@ export async function run({
 }: ToolsOptions): Promise<number> {
   const folder = path.resolve(given)
   if (!existsSync(folder)) return refuse(`there is no folder ${folder}`)
-  const isPackaged = folder === '/usr/sbin' && existsSync('/usr/bin/dpkg-divert') && existsSync('/var/lib/dpkg/status')
+  const isSystem = folder === '/usr/sbin'
+  const isPackaged = isSystem && existsSync('/usr/bin/dpkg-divert') && existsSync('/var/lib/dpkg/status')
   const diverter = isPackaged ? byDpkg : byRenaming
   try {
     if (install) installWrappers(folder, path.resolve(controlPath(state)), diverter)
     if (remove) removeWrappers(folder, diverter)
+    if (install && isSystem) await prepareShells(state)
+    if (remove && isSystem) {
+      removeStandIn()
+      rmSync(path.join(state, checkpointLink), { force: true })
+    }
   } catch (error) {
     return refuse(`cannot change ${folder}: ${(error as Error).message.trim()}`)
   }
   const files = wrappedTools.map(tool => path.join(folder, tool))
   const width = Math.max(...files.map(file => file.length))
   for (const file of files) process.stdout.write(`${file.padEnd(width)}  ${stateOf(file)}\n`)
+  if (isSystem && hasStandIn()) process.stdout.write(`${standInUnit} is a stand-in, for crmsh\n`)
   if (install && !existsSync(path.join(folder, 'crm_diff')))
     process.stderr.write("muster: warning: pcs and crmsh also need crm_diff, from Pacemaker's command-line tools\n")
   return 0
+}
+
+/** Supplies what pcs and crmsh need besides the tools. Unless a node runs the resources here, Pacemaker may still do that. */
+async function prepareShells(state: string): Promise<void> {
+  const [hasPcs, hasCrmsh] = ['pcs', 'crm'].map(name => existsSync(`/usr/sbin/${name}`))
+  const cib = await nodeAt(state)<{ readonly xml: string }>({ do: 'cib' }).catch(() => undefined)
+  if (cib && hasPcs) {
+    const link = path.join(state, checkpointLink)
+    rmSync(link, { force: true })
+    symlinkSync(path.dirname(pacemakersCib), link)
+    writeCheckpoint(realFiles, state, () => cibIn(cib.xml))
+  }
+  if (hasCrmsh && !(cib ? installStandIn() : hasStandIn()))
+    process.stderr.write(
+      'muster: warning: for crmsh 5, run this command again once muster.service runs the resources\n',
+    )
 }
 
 function stateOf(file: string): string {

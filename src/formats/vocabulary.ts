@@ -45,6 +45,8 @@ export const totemWords: Vocabulary = {
   keys: {
     version: { ...number, hint: 'write version: 2' },
     cluster_name: text,
+    // pcs writes this key for its own use.
+    cluster_uuid: text,
     transport: lastOneOf('udpu', 'udp', 'knet'),
     token: timer,
     token_coefficient: time,

@@ -1,3 +1,4 @@
+import { chosenRelease } from '../../lab/hosts/release.ts'
 import type { Cluster } from '../services/cluster.ts'
 import type { Scenario } from '../services/scenario.ts'
 import { Shell } from './shell.ts'
@@ -21,6 +22,9 @@ export const crmsh: Scenario = {
     await shell.stopped('new')
     await shell.run('crm resource start new')
     await c.active('new')
+
+    await shell.run(session('verified'))
+    await c.active('verified')
 
     await shell.run('crm resource move both op1')
     await c.active('upper', c.first)
@@ -63,11 +67,22 @@ export const crmsh: Scenario = {
   },
 }
 
+function session(id: string): string {
+  const lines = `configure 'primitive ${id} ocf:pacemaker:Dummy state=/run/witness/${id}' verify commit`
+  return `printf '%s\\n' ${lines} | crm --force -f -`
+}
+
 /** Commands that the wrappers must refuse rather than report as done. op2 is off. */
 async function refusals(c: Cluster, shell: Shell): Promise<void> {
   const query = 'cibadmin -Q -o configuration'
   const before = await shell.run(query)
   await shell.fails('crm --force configure primitive far ocf:pacemaker:remote', /not supported/)
+  await shell.fails('crm cib new trial; crm cib use trial', /shadow CIBs are not supported/)
+  if (chosenRelease === 13) {
+    // Without the stand-in unit, crmsh turns to the file that a takeover may have left.
+    await shell.run('cibadmin -Q >/var/lib/pacemaker/cib/cib.xml; rm /etc/systemd/system/pacemaker.service')
+    await shell.fails(session('lost'), /the running cluster would not get a change/)
+  }
   await shell.fails('crm_ticket --grant --force -t shop', /only queries/)
   await shell.fails('setpriv --reuid nobody crm_attribute -n stop-all-resources -v true', /EACCES/)
   await c.powerOff(c.last)

@@ -79,6 +79,11 @@ async function repair(c: Cluster, shell: Shell): Promise<void> {
   await shell.stopped('lower')
   await shell.run('pcs property unset stop-all-resources')
   await c.active('new')
+  await shell.run('pcs node utilization op1 cpu=4; pcs node utilization', /cpu=4/)
+  await shell.run(
+    'pcs config checkpoint view $(pcs config checkpoint | tail -n 1 | grep -o "[0-9]*" | head -n 1)',
+    /Resource: new/,
+  )
 }
 
 async function remove(c: Cluster, shell: Shell): Promise<void> {
@@ -95,6 +100,7 @@ async function fence(c: Cluster, shell: Shell): Promise<void> {
   await shell.run('pcs stonith fence op2')
   c.expect('op2 is off when the command returns', !c.host(2).powered)
   await shell.run('pcs stonith history', /reboot of op2 successful/)
+  await shell.run('pcs status --full', /Fencing History:\n.*reboot of op2/)
   await c.start(c.host(2))
   await c.active('old', c.host(2))
   await c.idle()

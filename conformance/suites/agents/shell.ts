@@ -1,4 +1,7 @@
+import { copyFileSync } from 'node:fs'
+import path from 'node:path'
 import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
+import { packageRoot } from '../../../src/specs/load.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { type Configuration, group, monitor, witness } from '../services/cib.ts'
 import type { Cluster } from '../services/cluster.ts'
@@ -27,7 +30,8 @@ export class Shell {
     const c = this.#c
     await c.up(configuration)
     await c.active('upper', c.last)
-    await c.first.shell('mkdir /var/log/crmsh')
+    await c.first.shell('mkdir -p /var/log/crmsh /var/lib/pacemaker/cib')
+    copyFileSync(path.join(packageRoot(), 'conformance/lab/hosts/systemctl'), c.first.disk('usr/local/sbin/systemctl'))
     if (c.stack.kind !== 'muster') return
     await c.first.shell(ownPrograms)
     await this.#muster('--install')

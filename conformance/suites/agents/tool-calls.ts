@@ -23,6 +23,7 @@ attrd_updater -n a
 attrd_updater -n a -D
 attrd_updater -n a -Q
 attrd_updater -n never -D
+attrd_updater -n away -U 1 -N op3; sleep 1; attrd_updater -n away -Q -N op3; attrd_updater -n away -D -N op3
 attrd_updater --private --lifetime reboot --name hidden --update 0/5A
 attrd_updater --private --lifetime reboot --name hidden --query --node op1
 attrd_updater -n slow -B 1 -d 600s; sleep 1
@@ -203,3 +204,52 @@ cibadmin -C -o resources -X '<group id="twin"><primitive id="single" class="ocf"
 `
   .trim()
   .split('\n')
+
+/** Calls with the options that Pacemaker 3 has added. The first line of their XML has the version, and an error has its own wording. */
+export const newerCalls: readonly string[] = `
+attrd_updater -n xa -U 1 --wait=cluster
+attrd_updater -n xb -U 2 --set other --wait=local
+attrd_updater -n xb -Q
+attrd_updater -P '^x[ab]' -U 3 --wait=no
+attrd_updater -n xa -Q
+attrd_updater --pattern '^x[ab]' -D
+attrd_updater -P '^x' -Q
+attrd_updater -n xa -U 1 --wait=never
+attrd_updater -n cores -U 8 --utilization --wait=cluster
+attrd_updater -n cores -Q
+crm_attribute -N op2 -n standby
+crm_attribute -N op2 -n absent
+crm_attribute -N op2 -n rack -v 1
+crm_node -N 2
+crm_node -i
+crm_node -q
+crm_node -l
+crm_node -p
+crmadmin -N
+stonith_admin -L
+stonith_admin -l op2
+stonith_admin --history op2
+`
+  .trim()
+  .split('\n')
+  .map(
+    call =>
+      `${call} --output-as=xml >/run/xml 2>/dev/null; echo $?; grep -v 'pacemaker-result\\|status\\|error' /run/xml | cat`,
+  )
+
+/** Pacemaker 3 answers these calls differently from 2.1.5, whose answers Muster keeps. The manual lists the differences. */
+export const changedIn3: readonly string[] = [
+  "crm_attribute -N op1 -P '^ab' -D",
+  '-n ab2 -D',
+  '--utilization --delete-parameter',
+  "@crmd='online'",
+  'cibadmin --upgrade',
+]
+
+/** Removes the differences in spacing and wording between the two versions. */
+export function withoutStyleOf3(output: string): string {
+  return output
+    .replace(/ +$| (?= name=)|(?<=version=")[\d.]+/gm, '')
+    .replace(/\((?:OK|Not running|Promoted)\)/g, text => text.toLowerCase())
+    .replaceAll('Error occurred', 'error')
+}

@@ -2,11 +2,12 @@ import path from 'node:path'
 import { printXml } from '../../../src/formats/cib/print-xml.ts'
 import { type Element, readXml } from '../../../src/formats/cib/xml.ts'
 import { command } from '../../lab/command.ts'
+import { chosenRelease } from '../../lab/hosts/release.ts'
 import { type Configuration, clone, group, monitor, primitive, roleMonitors, witness } from '../services/cib.ts'
 import type { Cluster } from '../services/cluster.ts'
 import { type Compared, compared, type Scenario } from '../services/scenario.ts'
 import { withTools } from './replicated.ts'
-import { operatorCalls, statusCalls, toolCalls } from './tool-calls.ts'
+import { changedIn3, newerCalls, operatorCalls, statusCalls, toolCalls, withoutStyleOf3 } from './tool-calls.ts'
 
 const configuration: Configuration = {
   resources: [
@@ -26,10 +27,14 @@ export function tools(): Compared {
   return compared<string>(scenarioOf, (ours, theirs) => ({
     looks: theirs.size,
     summary: `${theirs.size} tool calls`,
-    differences: [...theirs].flatMap(([call, expected]) =>
-      ours.get(call) === expected ? [] : [`${call}: ${difference(ours.get(call) ?? '', expected)}`],
-    ),
+    differences: [...theirs].flatMap(([call, expected]) => differencesIn(call, ours.get(call) ?? '', expected)),
   }))
+}
+
+function differencesIn(call: string, ...outputs: readonly [ours: string, theirs: string]): string[] {
+  if (chosenRelease === 13 && changedIn3.some(part => call.includes(part))) return []
+  const [ours = '', theirs = ''] = chosenRelease === 13 ? outputs.map(withoutStyleOf3) : outputs
+  return ours === theirs ? [] : [`${call}: ${difference(ours, theirs)}`]
 }
 
 function scenarioOf(record: Map<string, string>): Scenario {
@@ -60,6 +65,7 @@ function scenarioOf(record: Map<string, string>): Scenario {
       for (const call of statusCalls) record.set(call, comparable(await withTools(c, c.first, `${call} 2>/dev/null`)))
       if (c.stack.kind === 'muster') await readByPacemaker(c)
       await recordAll(operatorCalls)
+      if (chosenRelease === 13) await recordAll(newerCalls)
       return { fenced: [c.last] }
     },
   }

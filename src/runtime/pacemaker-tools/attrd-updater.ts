@@ -1,8 +1,15 @@
 import { readMs } from '../../formats/cib/data-types.ts'
+import { tag } from '../../formats/cib/print-xml.ts'
+import { withNodeUtilization } from '../../policy/edits/values.ts'
+import { matchPattern } from '../../policy/patterns.ts'
+import { asChange } from '../resources/operator/edits.ts'
 import { exit, ToolError } from './exit.ts'
-import { defineTool, findNode, lastOf, literal, type Tool } from './tool.ts'
+import type { Parsed } from './options.ts'
+import { defineTool, findNode, type LiveCluster, lastOf, literal, type Tool } from './tool.ts'
+import { type Formatted, outputAs } from './xml-result.ts'
 
 const options = {
+  ...outputAs,
   name: '-n --name=',
   update: '-U -v --update=',
   both: '-B --update-both=',
@@ -13,37 +20,72 @@ const options = {
   node: '-N --node=',
   all: '-A --all',
   private: '-p --private',
+  pattern: '-P --pattern=',
+  utilization: '-z --utilization',
+  wait: '-W --wait?',
+  // The id of a set is only a label, and a node has one set of transient attributes.
+  set: '-s --set=',
   // Pacemaker ignores these two as well.
   lifetime: '-l -S --lifetime --section=',
   quiet: '-q --quiet',
 }
 
+type Flags = Parsed<keyof typeof options>['flags']
+
 export const attrdUpdater: Tool = defineTool(options, async (call, target) => {
   const { flags } = call
-  const { name } = flags
-  if (!name) throw new ToolError(exit.usage, '--name is required')
+  const command = lastOf(call, 'update', 'both', 'delayOnly', 'query', 'delete') ?? 'query'
+  if (!flags.name === !flags.pattern) throw new ToolError(exit.usage, 'either --name or --pattern is required')
+  if (!/^(?:|no|local|cluster)$/.test(flags.wait ?? ''))
+    throw new ToolError(exit.usage, '--wait must be no, local or cluster')
   const cluster = target.cluster()
   const named = flags.node ?? cluster.self.name
   const node = findNode(target.configuration(), named)?.attributes.uname ?? named
-  const known = cluster.attributes().filter(one => one.name === name)
-  const own = known.find(one => one.node === node)
-  const command = lastOf(call, 'update', 'both', 'delayOnly', 'query', 'delete') ?? 'query'
-  if (command === 'query') {
-    if (known.length === 0) throw new ToolError(exit.badConfiguration, `attribute ${name} does not exist`)
-    const shown = 'all' in flags ? known : [{ node, value: own?.value }]
-    return shown.map(one => `name="${name}" host="${one.node}" value="${one.value ?? ''}"\n`).join('')
-  }
+  if (command === 'query') return query(cluster, node, flags)
   const setsDelay = command === 'both' || command === 'delayOnly'
   const delay = flags.delay ? readMs(flags.delay) : undefined
   if (delay === null || (setsDelay && delay === undefined))
     throw new ToolError(exit.usage, '--delay needs a duration, such as 5s')
-  await cluster.setTransient({
-    node,
-    name,
-    value: command === 'delayOnly' ? undefined : command === 'delete' ? null : literal(flags[command] ?? ''),
-    private: 'private' in flags || undefined,
+  const value = command === 'delayOnly' ? undefined : command === 'delete' ? null : literal(flags[command] ?? '')
+  for (const name of namesFor(cluster, flags)) {
+    // The scheduler takes capacities only from the configuration. The private attribute answers queries.
+    if ('utilization' in flags && value !== undefined)
+      await cluster.edit({
+        summary: `set utilization ${name} of ${node}`,
+        change: asChange(root => withNodeUtilization(root, node, { name, value })),
+      })
     // A plain update sets the dampening only of a new attribute.
-    dampen: setsDelay || !own ? delay : undefined,
-  })
+    const isNew = !cluster.attributes().some(one => one.name === name && one.node === node)
+    const isPrivate = 'private' in flags || 'utilization' in flags || undefined
+    await cluster.setTransient({
+      node,
+      name,
+      value,
+      private: isPrivate,
+      dampen: setsDelay || isNew ? delay : undefined,
+    })
+  }
+  // Queries on this node see an update at once, so `local` needs no wait.
+  if (flags.wait === 'cluster') await cluster.roundTrip()
   return ''
 })
+
+function namesFor(cluster: LiveCluster, { name, pattern = '' }: Flags): readonly string[] {
+  if (name) return [name]
+  const all = [...new Set(cluster.attributes().map(one => one.name))].filter(one => !/^#(?!health)/.test(one))
+  // A leading exclamation mark inverts only the patterns of constraints.
+  const matches = matchPattern(pattern.replace(/^!/, '[!]'), all)
+  return all.filter((_, at) => matches[at])
+}
+
+function query(cluster: LiveCluster, node: string, flags: Flags): Formatted {
+  const { name } = flags
+  if (!name) throw new ToolError(exit.usage, '--pattern goes only with an update or a deletion')
+  const known = cluster.attributes().filter(one => one.name === name)
+  if (known.length === 0) throw new ToolError(exit.badConfiguration, `attribute ${name} does not exist`)
+  const shown = 'all' in flags ? known : [{ node, value: known.find(one => one.node === node)?.value }]
+  return {
+    text: shown.map(one => `name="${name}" host="${one.node}" value="${one.value ?? ''}"\n`).join(''),
+    xml: shown.map(one => tag('attribute', { name, value: one.value ?? '', host: one.node })),
+  }
+}

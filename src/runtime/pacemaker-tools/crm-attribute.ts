@@ -1,9 +1,11 @@
+import { tag } from '../../formats/cib/print-xml.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { withNodeUtilization } from '../../policy/edits/values.ts'
 import { matchPattern } from '../../policy/patterns.ts'
 import { exit, ToolError } from './exit.ts'
 import type { Parsed } from './options.ts'
 import { defineTool, findNode, lastOf, literal, type Target, type Tool } from './tool.ts'
+import { type Formatted, outputAs } from './xml-result.ts'
 
 const shared = {
   query: '-G --query --get-value',
@@ -14,6 +16,7 @@ const shared = {
   quiet: '-q -Q --quiet',
 }
 const options = {
+  ...outputAs,
   ...shared,
   name: '-n --name --attr-name=',
   promotion: '-p --promotion?',
@@ -55,7 +58,7 @@ const setKinds = {
 }
 type Section = keyof typeof setKinds
 
-async function run(command: Command | undefined, flags: Flags, target: Target): Promise<string> {
+async function run(command: Command | undefined, flags: Flags, target: Target): Promise<string | Formatted> {
   const { set, id, pattern } = flags
   const section = sectionOf(flags)
   const holder = holderOf(section, flags, target)
@@ -152,14 +155,18 @@ function pairsIn(section: Section, holder: Element | undefined, flags: Flags, ta
     .flatMap(set => childrenOf(set, 'nvpair').map(one => one.attributes))
 }
 
-function query(section: Section, found: readonly Pair[], flags: Flags): string {
+function query(section: Section, found: readonly Pair[], flags: Flags): Formatted {
   const pairs = found.length === 0 && 'default' in flags ? [{ name: flags.name, value: flags.default }] : found
   if (pairs.length === 0) throw new ToolError(exit.noSuchObject, `${section} has no ${flags.name ?? 'attributes'}`)
-  return pairs
+  const text = pairs
     .map(({ name = '', value = '' }) =>
       'quiet' in flags
         ? `${value}\n`
         : `scope=${section} ${flags.id === undefined ? '' : `id=${flags.id}`} name=${name} value=${value}\n`,
     )
     .join('')
+  return {
+    text,
+    xml: pairs.map(({ name = '', value = '' }) => tag('attribute', { name, value, scope: section, id: flags.id })),
+  }
 }

@@ -6,6 +6,7 @@ import { exit, ToolError } from './exit.ts'
 import { statusSections } from './status-sections.ts'
 import { statusText } from './status-text.ts'
 import { defineTool, type Tool } from './tool.ts'
+import { xmlResult } from './xml-result.ts'
 
 const options = {
   format: '--output-as=',
@@ -37,6 +38,5 @@ export const crmMon: Tool = defineTool(options, ({ flags, args }, target) => {
     })
   const sections = statusSections(status)
   if (format === 'legacy') return printXml(tag('crm_mon', { version: pacemakerVersion }, sections))
-  const head = { 'api-version': '2.25', request: ['crm_mon', ...args].join(' ') }
-  return printXml(tag('pacemaker-result', head, [...sections, tag('status', { code: exit.ok, message: 'OK' })]))
+  return xmlResult(['crm_mon', ...args], sections)
 })

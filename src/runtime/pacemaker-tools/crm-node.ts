@@ -1,7 +1,10 @@
+import { tag } from '../../formats/cib/print-xml.ts'
 import { exit, ToolError } from './exit.ts'
-import { defineTool, lastOf, type Tool } from './tool.ts'
+import { type ClusterNode, defineTool, lastOf, type Tool } from './tool.ts'
+import { type Formatted, outputAs } from './xml-result.ts'
 
 const options = {
+  ...outputAs,
   id: '-i --cluster-id',
   list: '-l --list',
   name: '-n --name',
@@ -15,21 +18,48 @@ export const crmNode: Tool = defineTool(options, (call, target) => {
   const { self, nodes, quorate } = target.cluster()
   switch (lastOf(call, 'id', 'list', 'name', 'partition', 'quorum', 'nameFor')) {
     case 'id':
-      return `${self.id}\n`
+      return nodeInfo(self, self.id)
     case 'name':
-      return `${self.name}\n`
+      return nodeInfo(self, self.name)
     case 'quorum':
-      return { code: quorate ? exit.ok : exit.noQuorum, stdout: `${Number(quorate)}\n`, stderr: '' }
+      return {
+        code: quorate ? exit.ok : exit.noQuorum,
+        text: `${Number(quorate)}\n`,
+        xml: [tag('cluster-info', { quorum: String(quorate) })],
+      }
     case 'list':
-      return nodes.map(({ id, name, member }) => `${id} ${name} ${member ? 'member' : 'lost'}\n`).join('')
-    case 'partition':
-      return `${nodes.map(({ name, member }) => (member ? `${name} ` : '')).join('')}\n`
+      return nodeList(nodes, nodes.map(one => `${one.id} ${one.name} ${stateOf(one)}\n`).join(''))
+    case 'partition': {
+      const members = nodes.filter(one => one.member)
+      return nodeList(members, `${members.map(one => `${one.name} `).join('')}\n`)
+    }
     case 'nameFor': {
       const found = nodes.find(one => String(one.id) === call.flags.nameFor)
       if (!found) throw new ToolError(exit.noHost, `no node has the id ${call.flags.nameFor}`)
-      return `${found.name}\n`
+      return nodeInfo(found, found.name)
     }
     default:
       throw new ToolError(exit.usage, 'expected one of -i, -l, -n, -N, -p and -q')
   }
 })
+
+function stateOf({ member }: ClusterNode): string {
+  return member ? 'member' : 'lost'
+}
+
+function nodeInfo({ id, name }: ClusterNode, shown: string | number): Formatted {
+  return { text: `${shown}\n`, xml: [tag('node-info', { nodeid: id, uname: shown === id ? undefined : name })] }
+}
+
+function nodeList(nodes: readonly ClusterNode[], text: string): Formatted {
+  return {
+    text,
+    xml: [
+      tag(
+        'nodes',
+        {},
+        nodes.map(one => tag('node', { id: one.id, name: one.name, state: stateOf(one) })),
+      ),
+    ],
+  }
+}

@@ -1,8 +1,11 @@
+import { tag } from '../../formats/cib/print-xml.ts'
 import { childrenOf, type Element, within } from '../../formats/cib/xml.ts'
 import { exit, ToolError } from './exit.ts'
 import { defineTool, lastOf, type Tool, timeoutOf } from './tool.ts'
+import { type Formatted, outputAs } from './xml-result.ts'
 
 const options = {
+  ...outputAs,
   dc: '-D --dc_lookup',
   status: '-S --status=',
   nodes: '-N --nodes?',
@@ -20,7 +23,11 @@ export const crmadmin: Tool = defineTool(options, async (call, target) => {
     return nodeLines(target.configuration(), flags.nodes || 'all', lastOf(call, 'quiet') ?? lastOf(call, 'exports'))
   const cluster = target.cluster()
   const members = cluster.nodes.filter(one => one.member).map(one => one.name)
-  if (command === 'dc') return `${'quiet' in flags ? '' : 'Designated Controller is: '}${members[0]}\n`
+  if (command === 'dc')
+    return {
+      text: `${'quiet' in flags ? '' : 'Designated Controller is: '}${members[0]}\n`,
+      xml: [tag('dc', { node_name: members[0] })],
+    }
   const node = flags.status ?? ''
   // DRBD's handler takes success as proof that its peer is alive, and then resumes writing without waiting for fencing.
   if (members.includes(node) && node !== cluster.self.name)
@@ -28,22 +35,36 @@ export const crmadmin: Tool = defineTool(options, async (call, target) => {
   if (!target.cluster().nodes.some(one => one.member && one.name === node))
     throw new ToolError(exit.noHost, `${node} is not a member`)
   const state = node !== members[0] ? 'S_NOT_DC' : cluster.settled() ? 'S_IDLE' : 'S_TRANSITION_ENGINE'
-  return 'quiet' in flags ? `${state}\n` : `Controller on ${node} in state ${state}: ok\n`
+  const text = 'quiet' in flags ? `${state}\n` : `Controller on ${node} in state ${state}: ok\n`
+  return { text, xml: [tag('crmd', { node_name: node, state, result: 'ok' })] }
 })
 
 /** `wanted` lists kinds of node, separated by commas. Satellites count as remote nodes. */
-function nodeLines(root: Element, wanted: string, style: 'quiet' | 'exports' | undefined): string {
+function nodeLines(root: Element, wanted: string, style: 'quiet' | 'exports' | undefined): Formatted {
   const kinds = wanted.split(',')
-  const lines = childrenOf(within(root, 'configuration', 'nodes'), 'node').flatMap(
-    ({ attributes: { id, uname = id, type } }) => {
-      const kind = type === 'remote' ? 'remote' : 'cluster'
-      if (!kinds.includes('all') && !kinds.includes(kind)) return []
-      return style === 'quiet'
-        ? `${uname}\n`
-        : style === 'exports'
-          ? `export ${uname}=${id}\n`
-          : `${kind} node: ${uname} (${id})\n`
-    },
+  const nodes = childrenOf(within(root, 'configuration', 'nodes'), 'node')
+    .map(({ attributes: { id, uname = id, type } }) => ({
+      type: type === 'remote' ? type : 'cluster',
+      name: uname,
+      id,
+    }))
+    .filter(one => kinds.includes('all') || kinds.includes(one.type))
+  const lines = nodes.map(({ type, name, id }) =>
+    style === 'quiet'
+      ? `${name}\n`
+      : style === 'exports'
+        ? `export ${name}=${id}\n`
+        : `${type} node: ${name} (${id})\n`,
   )
-  return lines.join('') || (style === 'quiet' ? '' : 'No nodes configured\n')
+  const text = lines.join('') || (style === 'quiet' ? '' : 'No nodes configured\n')
+  return {
+    text,
+    xml: [
+      tag(
+        'nodes',
+        {},
+        nodes.map(one => tag('node', one)),
+      ),
+    ],
+  }
 }

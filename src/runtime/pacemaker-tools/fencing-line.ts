@@ -1,3 +1,4 @@
+import { type Tag, tag } from '../../formats/cib/print-xml.ts'
 import type { FencingEvent } from '../resources/fence-history.ts'
 
 /** As stonith_admin: `reboot of op3 successful: delegate=op1, client=operator, origin=op1, completed='2026-12-25 18:22:37Z'`. */
@@ -18,6 +19,19 @@ export function statusLine(event: FencingEvent): string {
   return [subject, delegate && `by ${delegate}`, `for ${client}@${origin}`, result, time && `at ${time}`]
     .filter(Boolean)
     .join(' ')
+}
+
+export function historyTag(event: FencingEvent): Tag {
+  const [{ action, target, status }, { delegate, client, origin, time }] = [event, fieldsOf(event)]
+  return tag('fence_event', {
+    action,
+    target,
+    client,
+    origin,
+    status,
+    delegate: delegate || undefined,
+    completed: time ?? undefined,
+  })
 }
 
 const actions: Readonly<Record<string, string>> = { off: 'turning off', on: 'unfencing' }

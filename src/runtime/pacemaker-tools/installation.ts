@@ -3,7 +3,7 @@ import { existsSync, readFileSync, realpathSync, renameSync, rmSync } from 'node
 import path from 'node:path'
 import { toolNames } from '../protocol/tool-requests.ts'
 import { commandOf, isWrapper, quoted, wrapperMark, writeScript } from '../resources/agents/tool-folder.ts'
-import { fileTools } from './queries.ts'
+import { fileTools, pacemakersCib } from './queries.ts'
 
 export const wrappedTools: readonly string[] = [...toolNames, ...fileTools].sort()
 
@@ -37,7 +37,7 @@ export function installWrappers(folder: string, socket: string, diverter: Divert
     if (!isWrapper(file)) diverter.add(file)
     const code = [
       wrapperMark,
-      `[ -z "$CIB_file$CIB_shadow" ] || [ ! -x ${original} ] || exec ${original} "$@"`,
+      `case "$CIB_file$CIB_shadow" in '' | ${pacemakersCib}) ;; *) [ ! -x ${original} ] || exec ${original} "$@" ;; esac`,
       `exec ${commandOf('wrapper.js', socket, originalOf(file), tool)} "$@"`,
     ]
     writeScript(file, code.join('\n'), 0o755)

@@ -1,11 +1,14 @@
+import { type Tag, tag } from '../../formats/cib/print-xml.ts'
 import { maxFenceDelay } from '../protocol/operator-requests.ts'
 import { codes, statuses } from '../resources/agents/operation.ts'
 import { exit, ToolError } from './exit.ts'
-import { historyLine } from './fencing-line.ts'
+import { historyLine, historyTag } from './fencing-line.ts'
 import { defineTool, findNode, lastOf, type Target, type Tool, timeoutOf } from './tool.ts'
+import { type Formatted, outputAs } from './xml-result.ts'
 import { select } from './xpath.ts'
 
 const options = {
+  ...outputAs,
   off: '-F --fence=',
   reboot: '-B --reboot=',
   on: '-U --unfence=',
@@ -40,7 +43,13 @@ export const stonithAdmin: Tool = defineTool(options, async (call, target) => {
   else if (!fencedWithin(target, node, command, timeoutOf(flags.tolerance))) {
     const [delay, timeout] = [delayOf(flags.delay), timeoutOf(flags.timeout)]
     const answer = target.cluster().ask({ do: 'fence', node, action: command, ...(delay !== 0 && { delay }) })
-    await target.cluster().within(timeout && timeout + Math.max(0, delay) * 1000, answer)
+    await target
+      .cluster()
+      .within(timeout && timeout + Math.max(0, delay) * 1000, answer)
+      .catch((error: ToolError) => {
+        if (error.code !== exit.error || target.cluster().byHand.hasFenceAgent()) throw error
+        throw new ToolError(exit.noSuchObject, `no fence device has its agent on this node: ${error.message}`)
+      })
   }
   return ''
 })
@@ -60,7 +69,7 @@ function devicesOf(target: Target): readonly string[] {
 }
 
 /** Runs the `monitor` or the `list` action of a device on this node. */
-async function askDevice(resource: string, command: 'query' | 'targets', target: Target): Promise<string> {
+async function askDevice(resource: string, command: 'query' | 'targets', target: Target): Promise<string | Formatted> {
   if (!devicesOf(target).includes(resource))
     throw new ToolError(exit.noSuchObject, `there is no fence device ${resource}`)
   const task = command === 'query' ? 'monitor' : 'list'
@@ -76,7 +85,7 @@ async function askDevice(resource: string, command: 'query' | 'targets', target:
 }
 
 /** Without --verbose, lists only the pending actions and the last success. */
-function history(target: Target, node: string, verbose: boolean): string {
+function history(target: Target, node: string, verbose: boolean): Formatted {
   const events = target
     .fencings()
     .toReversed()
@@ -86,9 +95,21 @@ function history(target: Target, node: string, verbose: boolean): string {
   return counted(
     shown.map(one => historyLine(one, verbose)),
     'event',
+    shown.map(historyTag),
   )
 }
 
-function counted(lines: readonly string[], noun: string): string {
-  return [...lines, `${lines.length} ${noun}${lines.length === 1 ? '' : 's'} found\n`].join('\n')
+const listNames = {
+  'fence device': 'registered fence devices',
+  'fence target': 'fence targets',
+  event: 'fencing history',
+}
+
+function counted(
+  lines: readonly string[],
+  noun: keyof typeof listNames,
+  items: readonly Tag[] = lines.map(text => ({ ...tag('item'), text })),
+): Formatted {
+  const text = [...lines, `${lines.length} ${noun}${lines.length === 1 ? '' : 's'} found\n`].join('\n')
+  return { text, xml: [tag('list', { name: listNames[noun], count: lines.length }, items)] }
 }

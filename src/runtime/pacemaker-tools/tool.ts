@@ -10,6 +10,7 @@ import type { EditRequest } from '../resources/cib/editor.ts'
 import type { FencingEvent } from '../resources/fence-history.ts'
 import { exit, ToolError } from './exit.ts'
 import { type Parsed, parseOptions, spellings } from './options.ts'
+import { type Formatted, wantsXml, xmlResult } from './xml-result.ts'
 
 /** `reads`: the call is to be repeated with the text of this file as its `input`; `-` is standard input. */
 export type Output = {
@@ -94,29 +95,36 @@ export interface Invocation {
 
 export type Tool = (invocation: Invocation, target: Target) => Promise<Output>
 
+type Result = string | Output | (Formatted & { readonly code?: number })
+
 const common = { help: '--help --help-all -?', version: '-$ --version', verbose: '-V --verbose' }
 
 /** `run` returns its standard output, or throws a `ToolError`. */
 export function defineTool<Key extends string>(
   options: Readonly<Record<Key, string>>,
-  run: (call: Parsed<Key | 'verbose'> & Invocation, target: Target) => string | Output | Promise<string | Output>,
+  run: (call: Parsed<Key | 'verbose'> & Invocation, target: Target) => Result | Promise<Result>,
   usageCode: number = exit.usage,
 ): Tool {
   return async (invocation, target) => {
     const { tool, args } = invocation
+    let isXml = false
     try {
       const parsed = parseOptions<Key | keyof typeof common>(args, { ...options, ...common })
       const operand = parsed.operands.find(one => one !== '')
       if (operand !== undefined) throw new ToolError(exit.usage, `Unexpected argument ${operand}`)
       if ('version' in parsed.flags) return success(`${versionText}\n`)
       if ('help' in parsed.flags) return success(helpOf(tool, Object.values(options)))
+      isXml = wantsXml(parsed.flags['outputAs' as Key])
       const denied = accessDenied(invocation.user, target.configuration)
       if (denied !== undefined) throw new ToolError(exit.noPermission, denied)
       const result = await run({ ...invocation, ...(parsed as Parsed<Key | 'verbose'>) }, target)
-      return typeof result === 'string' ? success(result) : result
+      if (typeof result !== 'string' && 'stdout' in result) return result
+      const { text, xml, code = exit.ok } = typeof result === 'string' ? { text: result, xml: [] } : result
+      return { code, stdout: isXml ? xmlResult([tool, ...args], xml, code, code ? 'Error' : 'OK') : text, stderr: '' }
     } catch (error) {
       if (!(error instanceof ToolError)) throw error
       const { code, message } = error
+      if (isXml) return { code, stdout: xmlResult([tool, ...args], [], code, message), stderr: '' }
       return { code: code === exit.usage ? usageCode : code, stdout: '', stderr: `${tool}: ${message}\n` }
     }
   }
