@@ -51,7 +51,17 @@ async function run(lab: Guests): Promise<string> {
   await lab.prints(2, 'cat /proc/drbd', /ro:Primary\/Secondary ds:UpToDate\/UpToDate/)
   expectFenced(lab, 'g1')
   lab.expect(`the page has at most ${mostCommands} commands; it has ${commands}`, commands <= mostCommands)
-  return `${commands} commands`
+  const remark = `${commands} commands`
+
+  await lab.prints(1, 'muster resources --wait >/dev/null && crm_mon -1', /Online: \[ g1 g2 \]/)
+  const printed = await follow('Change and restore it')
+  lab.expect(
+    `the page is served again: ${printed}`,
+    /\+ +op monitor interval=20s.*Deleted: site.*Welcome to nginx/s.test(printed),
+  )
+  await lab.prints(1, 'muster cib apply shop.crm', /^No change/)
+  expectFenced(lab, 'g1')
+  return remark
 }
 
 /** Runs src/docs/run/first-cluster.md. */

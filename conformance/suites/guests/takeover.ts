@@ -48,6 +48,8 @@ async function run(lab: Guests): Promise<undefined> {
     lab.expect(`the change to ${stack} restarts nothing`, (await lab.on(2, startedAt)) === before)
   }
   await undisturbed('Muster', () => follow(lab, blocksOf('takeover.md', 'To Muster'), nodes))
+  // The image has no crmsh, for which this installs a stand-in unit.
+  await lab.each('touch /usr/sbin/crm; muster tools install; systemctl is-active pacemaker', nodes)
 
   // g1 needs the device's vote for quorum, and sbd to fence g2.
   await lab.each('sync', nodes)
@@ -59,6 +61,8 @@ async function run(lab: Guests): Promise<undefined> {
   await lab.act('boot', 2)
   await lab.prints(2, startedAt, /^\d/)
   await lab.on(1, 'systemctl restart muster')
+  for (const guest of nodes)
+    await lab.prints(guest, 'systemctl stop pacemaker || systemctl is-active pacemaker', /^active$/m)
   await expectBoth(lab, 'Muster')
 
   const back = blocksOf('takeover.md', 'Back to Pacemaker')
