@@ -381,7 +381,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * (cluster/models/single-faults) and in `PairFaults` (cluster/models/combined-faults). `ClusterUnfenced` shows the violation without
  * fencing.
  * - Members at the same point of the order have the same replica: `agreed`, in `ClusterRules`.
- * - No resource is started without quorum: `withQuorum`, in `ClusterPart`, `FrozenProbe` and `DemotedProbe`.
+ * - No resource is started without quorum: `withQuorum`, in `ClusterPart`.
  * - A clean shutdown completes without fencing: `leaves` and `notFenced`, in `ClusterShutdown`.
  * - Nothing healthy is stopped or fenced: `cluster/disruptions`, in `PairFaults` and cluster/models/ordinary-day.
  * - Liveness: after the faults end, the resources run again: `recovers`, in `PairFaults` and `ClusterRestartsAll`.
@@ -4139,7 +4139,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '3f06b153734980fda45cf7b948f5adec329e36d662520fdb2fd16a650e34c83e',
+  hash: 'a52f9ac6d76a434166b0d2d7ddeea357992142ab64ae5034a15223a8b4ff4d77',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

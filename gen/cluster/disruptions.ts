@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '4377ca651fe8abfdcd444a1bdeecffe92546e1f2baba50e84e71767597347408',
+  hash: 'f02f4c025a065a958c7435f9c71a7770692c5156951c18fdd54198709ed0c9e2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '455029839d54d0c533d7eea8e5003c9be9c971beb46bfacf1a80580826fd9caa',
+  hash: '8dfa88b16d224d231654f90691dfe2c8373a544b303edaea7897dae0c098439a',
   config: settings.fields,
   phases: [],
   state: rules.state,

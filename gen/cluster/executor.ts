@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'bbddbcdfdb47628cb60c74134b4f7b0be485ea2456f86aa88769520d8c42704a',
+  hash: '63f1f061e63e142cb5d17ec6726f0e3aa27d779a47716417bf9c66d168df7c58',
   config: settings.fields,
   phases: [],
   state: rules.state,

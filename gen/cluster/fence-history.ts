@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '0419ebb8de87eb19cb9c71108e4969de2eb9f9c8cb097a45021f98f451f4550c',
+  hash: '66a9c2a42dd6011316a47ee83a457a19a8cd7e221fded068ae4be65225f4d84e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'd2cfa3e6fa4adc0d861f9b4b596b7a985729f07a6323140d558afca431599445',
+  hash: '7c9ff43031c2c066b8bad20086cfc5fa6d58510612d58e580bef20a34b7a420a',
   config: settings.fields,
   phases: [],
   state: rules.state,

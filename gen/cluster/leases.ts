@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '6450c96510ecd517d19c9963ea1be227b1576ee87647c5beaa288f885472db75',
+  hash: '9d3847a2c315d9ae02e33af376220b284ad9a705a34bfe541b4d3b825ca816da',
   config: settings.fields,
   phases: [],
   state: rules.state,

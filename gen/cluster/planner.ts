@@ -57,6 +57,7 @@ import {
   canonicalSteps,
   clearingsIn,
   endsClearedFailure,
+  fencesAwayFailure,
   probedResource,
   promotingAfterProbes,
   stopsSurplusInstance,
@@ -453,6 +454,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
         'a stop ends the last effect of a cleared failure',
         input2.protocol >= gateProtocol && endsClearedFailure(steps, work.cib),
       ],
+      ['a fencing ends the effects of a failure', input2.protocol >= gateProtocol && fencesAwayFailure(steps, work)],
       [
         'a probe will bring a failure back into view',
         hidesFailure(plan.cluster.cib) && steps.values.some(s => probedResource(s) !== null),
@@ -462,7 +464,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:251 */
+/** spec/cluster/planner.mu:252 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '1bebce32fc199c9dbfc38dd3af0c778706861623fbdc0e23a6ad7254249851c8',
+  hash: 'a3ad08f11139bb9e204204e9941806fa811b4f94f36bea360cfae5b36150096d',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '90945c4fdd23382e80bbb426992309bfbf2ba0a4dfacbddb290caabc6f373703',
+  hash: '83f61b36fb48bef1f59f4133752ed5987b1331616864d495f6af36b377bfdae2',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -49,6 +49,7 @@ import {
   type Resource,
   type Task,
   type Work_,
+  allNamed,
   promoted,
   stopped,
   topOf,
@@ -487,7 +488,40 @@ export function hasClearedFailure(entries: List<Outcome>): boolean {
   return entries.items.some(o => isActionEntry(o) && showsFailure(o)) && !entries.items.some(o2 => o2.latest)
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:221) */
+/**
+ * Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped.
+ * (spec/cluster/steps.mu:221)
+ */
+export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): boolean {
+  let names: SortedSet<string> = emptySet<string>()
+  for (const s of steps.values) {
+    const it = s.deed
+    matched: {
+      if (it.kind === 'Fences') {
+        const { host: h } = it
+        if (!isOnline(itemAt(work.cib.nodes, h, '224:54'))) {
+          names = union(
+            names,
+            setOf<string>(
+              nodeHistoryOf(itemAt(work.cib.nodes, h, '229:38')).histories.items.filter(
+                one => one.outcomes.items.some(o => showsFailure(o))
+              ).map(one => one.name),
+            ),
+          )
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+  return names.items.some(
+    name2 => allNamed(work, name2).items.every(r => itemAt(work.resources, r, '234:66').place === null)
+  )
+}
+
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:238) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -511,7 +545,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:231)
+ * (spec/cluster/steps.mu:248)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -532,7 +566,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:245)
+ * find a resource to stop. (spec/cluster/steps.mu:262)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -546,7 +580,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:253 */
+/** spec/cluster/steps.mu:270 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -561,19 +595,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '264:56').name,
+    name: itemAt(work.resources, r, '281:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '265:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '282:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '266:54').name,
+    name: itemAt(work.resources, r, '283:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:275) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:292) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -586,10 +620,10 @@ export function agentActionOf(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:290 */
+/** spec/cluster/steps.mu:307 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '291:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '292:15')
+  const resource = itemAt(work.resources, r, '308:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '309:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -607,7 +641,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:309)
+ * (spec/cluster/steps.mu:326)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
@@ -627,18 +661,18 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:320)
+ * (spec/cluster/steps.mu:337)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
   return transition.synapses.items.some(
-    s => itemAt(work.actions, s.action, '324:7').task === 'Stop' &&
+    s => itemAt(work.actions, s.action, '341:7').task === 'Stop' &&
       given(
-        itemAt(work.actions, s.action, '325:19').resource,
+        itemAt(work.actions, s.action, '342:19').resource,
         it =>
           it !== null
-            ? itemAt(work.resources, it, '326:22').removed &&
-                itemAt(work.resources, topOf(work, it), '326:52').promotable
+            ? itemAt(work.resources, it, '343:22').removed &&
+                itemAt(work.resources, topOf(work, it), '343:52').promotable
             : false,
       )
   )
@@ -647,35 +681,35 @@ export function stopsSurplusInstance(transition: Transition): boolean {
 /**
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
- * (spec/cluster/steps.mu:333)
+ * (spec/cluster/steps.mu:350)
  */
 export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    return isProbe(job) && itemAt(cib.nodes, h, '334:60').promotions.items.some(score => score.name === job.name)
+    return isProbe(job) && itemAt(cib.nodes, h, '351:60').promotions.items.some(score => score.name === job.name)
   }
   return false
 }
 
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
- * (spec/cluster/steps.mu:339)
+ * (spec/cluster/steps.mu:356)
  */
 export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
-    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '342:50').promotions.items.some(
+    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '359:50').promotions.items.some(
       score => score.name === command.job.name
     )
       ? startsAfterFailure(command, cib)
       : false)
 }
 
-/** spec/cluster/steps.mu:347 */
+/** spec/cluster/steps.mu:364 */
 export function startsAfterFailure(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (job.task === 'start') {
-      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '349:42')), job).items.some(
+      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '366:42')), job).items.some(
         o => isActionEntry(o) && showsFailure(o)
       )
     }
@@ -687,14 +721,14 @@ export function startsAfterFailure(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether an action is of a promotable clone. Constraints can make its instances eligible without any promotion score.
- * (spec/cluster/steps.mu:354)
+ * (spec/cluster/steps.mu:371)
  */
 export function isOfPromotable(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     return indices(work.resources).items.some(
-      r => itemAt(work.resources, r, '357:7').name === job.name &&
-        itemAt(work.resources, topOf(work, r), '357:46').promotable
+      r => itemAt(work.resources, r, '374:7').name === job.name &&
+        itemAt(work.resources, topOf(work, r), '374:46').promotable
     )
   }
   return false
@@ -703,7 +737,7 @@ export function isOfPromotable(command: Deed, work: Work_): boolean {
 /**
  * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
  * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
- * (spec/cluster/steps.mu:363)
+ * (spec/cluster/steps.mu:380)
  */
 export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
@@ -717,11 +751,11 @@ export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   }
 }
 
-/** spec/cluster/steps.mu:368 */
+/** spec/cluster/steps.mu:385 */
 export function isFullyPromoted(work: Work_, name2: string): boolean {
   const chosen = setOf<number>(
     indices(work.resources).items.filter(
-      r => itemAt(work.resources, r, '372:11').name === name2 && itemAt(work.resources, r, '372:46').next === promoted
+      r => itemAt(work.resources, r, '389:11').name === name2 && itemAt(work.resources, r, '389:46').next === promoted
     ),
   )
   return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))

@@ -18,6 +18,8 @@ const protocolVersion: int = 9
 const oldestProtocol: int = 8
 /// From this version on, activations pass the gate, members compare their plans, and a node pauses after failed promotions.
 const gateProtocol: int = 9
+/// From this version on, members keep transient attributes for offline nodes.
+const offlineAttributesProtocol: int = 9
 /// From this version on, any member may unfence a node, also at an operator's request, and each call of `on` needs the members' consent.
 const unfencingProtocol: int = 9
 /// From this version on, members agree on the name of each node, and set the state of another cluster aside.

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '2f891218ba917ec3409a73e0e2424c4fc68b903879e186be8e51f245fba7be87',
+  hash: 'fd2a512ac5957db2fb850706c68890cd9bf6c4c2ceea1b5608fa7aea05ba0010',
   config: settings.fields,
   phases: [],
   state: rules.state,

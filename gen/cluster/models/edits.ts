@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '6f1abd55eca6b0720bdbd72222357e754ef83339a2231de54df3b8ea510ba250',
+  hash: '8652444a6edf868c7d37875ce1f6152ebe70064437ea6f21e9057fe94f2ae6bc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '11ced2e3dfd484bc5d16f411b78dde87e3c2c8ecf4600b4d5dd9187611a47823',
+  hash: '958db096757f20b6124915b0dd965aec6896834d09425fb222c384e1a4fecae5',
   config: settings.fields,
   phases: [],
   state: rules.state,

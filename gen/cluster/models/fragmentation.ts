@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '2aea549635b705cf8e1335b614643449341888f5ecc465e1769cbb77fb46480c',
+  hash: '2896202a8b600145b24179e6885f80973269c4799b7e7e8353d20a5447f8990a',
   config: settings.fields,
   phases: [],
   state: rules.state,

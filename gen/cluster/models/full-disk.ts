@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'e830a774b072ec3cefe5f8d905fe959973c9e4c429537d260e2c561815cc97ff',
+  hash: 'dc4ffe88c1bde9db6a0954e9a4deb5c2933e8a96dce01e22aeb608950dfe5872',
   config: settings.fields,
   phases: [],
   state: rules.state,

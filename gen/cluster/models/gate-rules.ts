@@ -550,7 +550,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'f22f6425a4ad75eebab54ac698f38137b304bbc1bf7c8a761ea5d07c1f6380a2',
+  hash: '02dc1f8a45b23dde9ab5e8dcc509bca95799986f817ceca5f3693f3de4f279d5',
   config: settings.fields,
   phases: [],
   state: rules.state,

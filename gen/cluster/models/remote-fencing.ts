@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '61546e619c48d35824ef216f61d3d6ebcf42409c89f3b123fef9df15f35914e7',
+  hash: '90fdbde83c249aab6c2c65e0f8f9dcbf1fab36ad6d00cf466de399141cd24403',
   config: settings.fields,
   phases: [],
   state: rules.state,

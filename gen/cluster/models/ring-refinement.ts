@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '96d2e9b9d22869e25459a9cfba375063fe27aa62a3879f27f0bc253ea7196c7e',
+  hash: '3e1d998cb8803d8be9eeefeeda0d6a3a27e39e29a204635ce8f304af8752472e',
   config: settings.fields,
   phases: [],
   state: rules.state,

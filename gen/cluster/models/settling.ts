@@ -37,12 +37,11 @@ import {
   type Run,
   RunShape,
 } from '../../cluster/messages.ts'
-import { preferring, promotable, set, sized, value } from '../../cluster/models/cibs.ts'
+import { promotable, set, sized, value } from '../../cluster/models/cibs.ts'
 import { labelIn } from '../../cluster/models/world.ts'
 import { type Ending, type Job, JobShape, isAdoptingProbe, isProbe, valueOne } from '../../cluster/outcomes.ts'
-import type { Constraint, Location, Operation, Order, Promotion, ResourceEntry, Ticket } from '../../policy/cib.ts'
+import type { Constraint, Location, Operation, Order, ResourceEntry, Ticket } from '../../policy/cib.ts'
 import { infinity } from '../../policy/scores.ts'
-import { promoted } from '../../policy/state.ts'
 import type { Rule, Value } from '../../policy/values.ts'
 
 /**
@@ -69,7 +68,7 @@ const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/settling.mu:83 */
+/** spec/cluster/models/settling.mu:82 */
 export function startOrder(first2: number, next: number): Order {
   return Order$({
     name: 'order',
@@ -86,11 +85,11 @@ export function startOrder(first2: number, next: number): Order {
 /**
  * `web` starts after an interleaved clone, which starts after a clone with a single instance. The second instance of the former can never
  * start, so the scheduler restarts `web` in every transition. The resource `shop` needs a ticket.
- * (spec/cluster/models/settling.mu:97)
+ * (spec/cluster/models/settling.mu:96)
  */
 export function behindUnrunnableInstance(): Cluster {
   const given2 = sized(2)
-  const web = itemAt(given2.cib.resources, 0, '99:13')
+  const web = itemAt(given2.cib.resources, 0, '98:13')
   const single = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1, number: 1 })]]))
   const interleaved = set(mapOf<string, Value>([['interleave', value('true', true, null)]]))
   return alter(given2, {
@@ -112,7 +111,7 @@ export function behindUnrunnableInstance(): Cluster {
   })
 }
 
-/** spec/cluster/models/settling.mu:140 */
+/** spec/cluster/models/settling.mu:139 */
 export function withOtherAgent(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -120,20 +119,20 @@ export function withOtherAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '140:43'), { type: 'Other' }),
-        '140:43',
+        alter(itemAt(given3.cib.resources, 0, '139:43'), { type: 'Other' }),
+        '139:43',
       ),
     }),
   })
   return given3
 }
 
-/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:164) */
+/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:163) */
 export function needingAttribute(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
     cib: alter(given3.cib, {
-      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '165:54'), { name: 'address' })),
+      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '164:54'), { name: 'address' })),
     }),
   })
   const rule = Attribute$({ kind: 'Attribute', name: 'up', test: 'Undefined', than: valueOne, as: 'Text' })
@@ -154,7 +153,7 @@ export function needingAttribute(given2: Cluster): Cluster {
 
 /**
  * A promotable clone without monitors, whose first node has the highest promotion score.
- * (spec/cluster/models/settling.mu:224)
+ * (spec/cluster/models/settling.mu:223)
  */
 export function favouringFirst(count: number): Cluster {
   let cluster: Cluster = promotable(sized(count), false)
@@ -163,56 +162,28 @@ export function favouringFirst(count: number): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         1,
-        alter(itemAt(cluster.cib.resources, 1, '226:3'), { operations: List.of<Operation>() }),
+        alter(itemAt(cluster.cib.resources, 1, '225:3'), { operations: List.of<Operation>() }),
+        '225:3',
+      ),
+    }),
+  })
+  cluster = alter(cluster, {
+    cib: alter(cluster.cib, {
+      nodes: replaceAt(
+        cluster.cib.nodes,
+        0,
+        alter(itemAt(cluster.cib.nodes, 0, '226:3'), {
+          promotions: replaceAt(
+            itemAt(cluster.cib.nodes, 0, '226:3').promotions,
+            0,
+            alter(itemAt(itemAt(cluster.cib.nodes, 0, '226:3').promotions, 0, '226:3'), { score: 1000 }),
+            '226:3',
+          ),
+        }),
         '226:3',
       ),
     }),
   })
-  cluster = alter(cluster, {
-    cib: alter(cluster.cib, {
-      nodes: replaceAt(
-        cluster.cib.nodes,
-        0,
-        alter(itemAt(cluster.cib.nodes, 0, '227:3'), {
-          promotions: replaceAt(
-            itemAt(cluster.cib.nodes, 0, '227:3').promotions,
-            0,
-            alter(itemAt(itemAt(cluster.cib.nodes, 0, '227:3').promotions, 0, '227:3'), { score: 1000 }),
-            '227:3',
-          ),
-        }),
-        '227:3',
-      ),
-    }),
-  })
-  return cluster
-}
-
-/**
- * The only instance has no promotion score, but a location constraint for the promoted role.
- * (spec/cluster/models/settling.mu:274)
- */
-export function promotedByLocation(): Cluster {
-  let cluster: Cluster = preferring(favouringFirst(1), 0, 'a')
-  cluster = alter(cluster, {
-    cib: alter(cluster.cib, {
-      nodes: replaceAt(
-        cluster.cib.nodes,
-        0,
-        alter(itemAt(cluster.cib.nodes, 0, '276:3'), { promotions: List.of<Promotion>() }),
-        '276:3',
-      ),
-    }),
-  })
-  const it = itemAt(cluster.cib.constraints, 0, '277:6')
-  if (it.kind === 'Places') {
-    const { _1: location } = it
-    cluster = alter(cluster, {
-      cib: alter(cluster.cib, {
-        constraints: List.of<Constraint>(Places$({ kind: 'Places', _1: alter(location, { role: promoted }) })),
-      }),
-    })
-  } else {}
   return cluster
 }
 
@@ -282,13 +253,13 @@ function react(name: string): Reaction<PromptAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/settling.mu:44 */
+/** spec/cluster/models/settling.mu:43 */
 function onReconfigured(x: PromptAgentsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(0, labelIn(cluster))
 }
 
-/** spec/cluster/models/settling.mu:45 */
+/** spec/cluster/models/settling.mu:44 */
 function onRun(x: PromptAgentsWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(1, job.task === 'start')) {
@@ -299,7 +270,7 @@ function onRun(x: PromptAgentsWork, { job }: Run): void {
     state.stops = x.wrote(5, append(state.stops, job.name))
   }
   if (x.asked(6, job.task === 'promote')) {
-    state.promotions = x.wrote(7, int(state.promotions + 1, '51:46'))
+    state.promotions = x.wrote(7, int(state.promotions + 1, '50:46'))
   }
   if (x.asked(8, isProbe(job))) {
     state.probedBy = x.wrote(9, union(state.probedBy, setOf<string>([job.type])))
@@ -325,12 +296,12 @@ function onRun(x: PromptAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/settling.mu:64 */
+/** spec/cluster/models/settling.mu:63 */
 function onAttributeUpdated(x: PromptAgentsWork): void {
   x.arm(exits, 1000)
 }
 
-/** spec/cluster/models/settling.mu:65 */
+/** spec/cluster/models/settling.mu:64 */
 function onExits(x: PromptAgentsWork): void {
   const { state } = x
   if (!x.asked(14, state.writing !== null)) return x.refuse(14) // no agent waits
@@ -341,7 +312,7 @@ function onExits(x: PromptAgentsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/settling.mu:75 */
+/** spec/cluster/models/settling.mu:74 */
 function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): void {
   const { state } = x
   x.emit(ParametersCompared$({
@@ -351,7 +322,7 @@ function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/settling.mu:70 */
+/** spec/cluster/models/settling.mu:69 */
 function end(x: PromptAgentsWork, job: Job): void {
   const { config, self, state } = x
   const fails = job.task === 'promote' && has(config.faulty, self) && state.promotions <= config.failedPromotions
@@ -374,22 +345,22 @@ const settings: Settings<PromptAgentsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 44, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 1 */ { kind: 'if', file, line: 46, column: 8, text: 'job.task == "start"' },
-  /* 2 */ { kind: 'assign', file, line: 46, column: 30, text: 'active := active + { job.name }', field: 'active' },
-  /* 3 */ { kind: 'if', file, line: 47, column: 8, text: 'job.task == "stop"' },
-  /* 4 */ { kind: 'assign', file, line: 48, column: 7, text: 'active := active - { job.name }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 49, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
-  /* 6 */ { kind: 'if', file, line: 51, column: 8, text: 'job.task == "promote"' },
-  /* 7 */ { kind: 'assign', file, line: 51, column: 32, text: 'promotions := promotions + 1', field: 'promotions' },
-  /* 8 */ { kind: 'if', file, line: 52, column: 8, text: 'isProbe(job)' },
-  /* 9 */ { kind: 'assign', file, line: 52, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
-  /* 10 */ { kind: 'if', file, line: 53, column: 8, text: 'job.name == "web" and (job.task == "start" or isAdoptingProbe(job))' },
-  /* 11 */ { kind: 'assign', file, line: 54, column: 7, text: 'recorded := configured', field: 'recorded' },
-  /* 12 */ { kind: 'if', file, line: 56, column: 8, text: 'config.publishes and job.name == "web" and job.task in { "start", "stop" }' },
-  /* 13 */ { kind: 'assign', file, line: 57, column: 7, text: 'writing := Some(job)', field: 'writing' },
-  /* 14 */ { kind: 'when', file, line: 66, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
-  /* 15 */ { kind: 'assign', file, line: 67, column: 5, text: 'writing := None', field: 'writing' },
+  /* 0 */ { kind: 'assign', file, line: 43, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 1 */ { kind: 'if', file, line: 45, column: 8, text: 'job.task == "start"' },
+  /* 2 */ { kind: 'assign', file, line: 45, column: 30, text: 'active := active + { job.name }', field: 'active' },
+  /* 3 */ { kind: 'if', file, line: 46, column: 8, text: 'job.task == "stop"' },
+  /* 4 */ { kind: 'assign', file, line: 47, column: 7, text: 'active := active - { job.name }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 48, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
+  /* 6 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == "promote"' },
+  /* 7 */ { kind: 'assign', file, line: 50, column: 32, text: 'promotions := promotions + 1', field: 'promotions' },
+  /* 8 */ { kind: 'if', file, line: 51, column: 8, text: 'isProbe(job)' },
+  /* 9 */ { kind: 'assign', file, line: 51, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
+  /* 10 */ { kind: 'if', file, line: 52, column: 8, text: 'job.name == "web" and (job.task == "start" or isAdoptingProbe(job))' },
+  /* 11 */ { kind: 'assign', file, line: 53, column: 7, text: 'recorded := configured', field: 'recorded' },
+  /* 12 */ { kind: 'if', file, line: 55, column: 8, text: 'config.publishes and job.name == "web" and job.task in { "start", "stop" }' },
+  /* 13 */ { kind: 'assign', file, line: 56, column: 7, text: 'writing := Some(job)', field: 'writing' },
+  /* 14 */ { kind: 'when', file, line: 65, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
+  /* 15 */ { kind: 'assign', file, line: 66, column: 5, text: 'writing := None', field: 'writing' },
 ]
 
 const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
@@ -410,7 +381,7 @@ const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
 /**
  * Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
  * Only the first `failedPromotions` promotions on the `faulty` nodes fail.
- * (spec/cluster/models/settling.mu:24)
+ * (spec/cluster/models/settling.mu:23)
  */
 export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   hears: Reconfigured | Run | AttributeUpdated | CompareParameters,
@@ -420,7 +391,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'ac045d8a3ad7a4cd56122c5367ecc120702d530d2bf641f7ae0e36f49459addb',
+  hash: '49472288dda02d7d5a3e8a982fce87d5e4c6615c5be18fc6b52272e974db5085',
   config: settings.fields,
   phases: [],
   state: rules.state,

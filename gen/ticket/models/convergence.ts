@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'c6b1a7b190fc7ef822b43d71066c414bb76ac1c4709716cad792f56865365591',
+  hash: 'c833ca50ade8e6cfc6e974791554fe96daca0c456eeeeffc26fd1040996cee71',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'b118a4f9598b70e96b89f6f448b898ca0c56de874ec61d976d5e9cf176b393bf',
+  hash: '2f5141539050aa6e139bf72d523e6a30b151afd55d573857539946eb3f802fce',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'f7f6e503711c89292f5faa9a95ec8293fb9993fc3906b63fc8eef2d946fd3c09',
+  hash: '13ba59181fd63e19f78aaee2cfb4c492349d2542d08933e51ce16ab265baf9f5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -4,7 +4,7 @@ use cluster/properties: SoundPlans
 use policy/cib: Location, Order, Ticket
 use policy/scores: infinity
 use policy/values: Rule
-use cluster/attribute-values: AttributeUpdate, AttributeValue
+use cluster/attribute-values: Assignment, AttributeUpdate, AttributeValue
 use cluster/attributes: Attributes, AttributeUpdated, UpdateAttribute
 use cluster/controller: Controller
 use cluster/executor: Executor

@@ -1316,3 +1316,115 @@ export const features81: Features = Features$({
   everywhere: false,
   slowNode: 1,
 })
+
+export const features82: Features = Features$({
+  promotion: 'score',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'none',
+  everywhere: false,
+  slowNode: 1,
+})
+
+export const features83: Features = Features$({
+  promotion: 'score',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'probe',
+  everywhere: false,
+  slowNode: 1,
+})
+
+export const features84: Features = Features$({
+  promotion: 'score',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'start',
+  everywhere: false,
+  slowNode: 1,
+})
+
+export const features85: Features = Features$({
+  promotion: 'score',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'monitor',
+  everywhere: false,
+  slowNode: 1,
+})
+
+export const features86: Features = Features$({
+  promotion: 'score',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'promote',
+  everywhere: false,
+  slowNode: 1,
+})
+
+export const features87: Features = Features$({
+  promotion: 'score',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'demote',
+  everywhere: false,
+  slowNode: 1,
+})
+
+export const features88: Features = Features$({
+  promotion: 'score',
+  migration: false,
+  notification: false,
+  group: false,
+  ticket: 'none',
+  unfencing: false,
+  quorumPolicy: 'stop',
+  onFail: 'default',
+  failureTimeout: false,
+  change: 'none',
+  failing: 'stop',
+  everywhere: false,
+  slowNode: 1,
+})

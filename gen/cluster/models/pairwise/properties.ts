@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '6b72676470980a8022a8d96c95eba15a61192c569943b5a5f4c9153b4e4d657d',
+  hash: '087628da487f614eba726d88ffb7f3ac538c9ad0cc06650777d26bf1098af216',
   config: settings.fields,
   phases: [],
   state: rules.state,
