@@ -2650,7 +2650,7 @@ function arrange(x: ControllerWork, replans: List<Replan>): void {
  * Replaces the arrangements of the previous plan. Nodes that pause keep their timer, or frequent plans would prolong it for ever.
  * (spec/cluster/controller/replanning.mu:28)
  */
-function arrangeAnew(x: ControllerWork, replans: List<Replan>): void {
+function rearrange(x: ControllerWork, replans: List<Replan>): void {
   const { state } = x
   state.partial = x.wrote(115, false)
   const continues = size(state.pausedPromotions) !== 0 &&
@@ -3114,7 +3114,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
-  arrangeAnew(x, plan.replans)
+  rearrange(x, plan.replans)
   state.onlyNotified = x.wrote(187, plan.notifiesOnce)
   state.locks = x.wrote(188, plan.locks)
   if (x.asked(189, !urgent && state.locks.values.some(lock => lock.since === null))) {
@@ -4139,7 +4139,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'a52f9ac6d76a434166b0d2d7ddeea357992142ab64ae5034a15223a8b4ff4d77',
+  hash: 'b2a24595064c5cff2e6e957e6f3e7c9f633ee8b07d6d511015a6f47a4903ba7f',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'f02f4c025a065a958c7435f9c71a7770692c5156951c18fdd54198709ed0c9e2',
+  hash: '97e0723450f317742ba12778e74ff2fe228b93f9980070d9f44f72d0466ae18c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '8dfa88b16d224d231654f90691dfe2c8373a544b303edaea7897dae0c098439a',
+  hash: 'ba97314545f24baae26990405f2a8c7df16fab32523069c906ce5f6d5a5d87c0',
   config: settings.fields,
   phases: [],
   state: rules.state,

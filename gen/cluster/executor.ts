@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '63f1f061e63e142cb5d17ec6726f0e3aa27d779a47716417bf9c66d168df7c58',
+  hash: '25199fb5b2842a6ecb13ea70b3b00c331eabfe866eba194b0012b04c9f17e570',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -11,6 +11,7 @@ import {
   get,
   given,
   has,
+  includes,
   indices,
   intersect,
   keepKeys,
@@ -84,7 +85,7 @@ const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:296)
+ * (spec/cluster/migration.mu:307)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -363,10 +364,30 @@ export function endsDanglingMigration(steps: SortedMap<number, Step>, work: Work
 }
 
 /**
+ * The same if the source is fenced, or if a stop ends a failed migration. The scheduler may count that as two instances of a clone.
+ * (spec/cluster/migration.mu:171)
+ */
+export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
+  return steps.values.some(
+    s => given(
+      s.deed,
+      it =>
+        it.kind === 'Fences'
+          ? it.action !== 'on' && work.resources.items.some(r => includes(r.dangling, it.host))
+          : it.kind === 'Runs' && it.job.task === 'stop'
+              ? outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '176:46')), it.job).items.some(
+                  o => isActionEntry(o) && o.target !== null && showsFailure(o)
+                )
+              : false,
+    )
+  )
+}
+
+/**
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
  * Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:174)
+ * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:185)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -389,20 +410,20 @@ export function withSafeMigrations(cib: Cib): Cib {
 
 /**
  * The scheduler would migrate a promoted instance without waiting for its demotion. Pacemaker supports no such migration either.
- * (spec/cluster/migration.mu:186)
+ * (spec/cluster/migration.mu:197)
  */
 export function withoutPromotableMigrations(cib: Cib): Cib {
   const names = migratable(cib)
   const barred = setOf<string>(
     (size(names) === 0 ? List.of<number>() : indices(cib.resources)).items.filter(
-      e => has(names, itemAt(cib.resources, e, '191:11').name) &&
-        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '191:83'), '191:69'))
-    ).map(e => itemAt(cib.resources, e, '189:5').name),
+      e => has(names, itemAt(cib.resources, e, '202:11').name) &&
+        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '202:83'), '202:69'))
+    ).map(e => itemAt(cib.resources, e, '200:5').name),
   )
   return size(barred) === 0 ? cib : withoutMigrationOf(cib, barred)
 }
 
-/** spec/cluster/migration.mu:195 */
+/** spec/cluster/migration.mu:206 */
 export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
   return entry.sort === 'Clone' &&
     concat(entry.meta, cib.resourceDefaults).items.some(b => boolValue(b.values, 'promotable', false))
@@ -410,35 +431,35 @@ export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
 
 /**
  * A probe that finds a resource stopped makes the scheduler forget `on-fail=standby`, whereas a stop does not. The probes for a resource
- * in doubt therefore count as stops. (spec/cluster/migration.mu:200)
+ * in doubt therefore count as stops. (spec/cluster/migration.mu:211)
  */
 export function withReprobesAsStops(cib: Cib): Cib {
   let cib2: Cib = cib
   const names = migratable(cib2)
   for (const n of (size(names) === 0 ? List.of<number>() : indices(cib2.nodes)).items) {
-    let own: Own = nodeHistoryOf(itemAt(cib2.nodes, n, '203:29'))
+    let own: Own = nodeHistoryOf(itemAt(cib2.nodes, n, '214:29'))
     for (const i2 of indices(own.histories).items.filter(
-      i => has(names, itemAt(own.histories, i, '207:13').name) &&
-        itemAt(own.histories, i, '207:60').outcomes.items.some(o => o.latest)
+      i => has(names, itemAt(own.histories, i, '218:13').name) &&
+        itemAt(own.histories, i, '218:60').outcomes.items.some(o => o.latest)
     )) {
       own = alter(own, {
         histories: replaceAt(
           own.histories,
           i2,
-          alter(itemAt(own.histories, i2, '209:7'), {
+          alter(itemAt(own.histories, i2, '220:7'), {
             outcomes: new List<Outcome>(
-              itemAt(own.histories, i2, '213:18').outcomes.items.map(
+              itemAt(own.histories, i2, '224:18').outcomes.items.map(
                 o2 => isActionEntry(o2) && o2.task === 'monitor' && o2.status === 0 && o2.code === 7
                   ? alter(o2, { task: 'stop', code: 0, expected: 0 })
                   : o2
               ),
             ),
           }),
-          '209:7',
+          '220:7',
         ),
       })
       cib2 = alter(cib2, {
-        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '215:39'), own), '215:7'),
+        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '226:39'), own), '226:7'),
       })
     }
   }
@@ -449,12 +470,12 @@ export function withReprobesAsStops(cib: Cib): Cib {
  * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
  * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
  * copy. If the guest did arrive there, the probes for a resource in doubt find it.
- * (spec/cluster/migration.mu:223)
+ * (spec/cluster/migration.mu:234)
  */
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '225:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '236:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -471,8 +492,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '235:39'), alter(own, { histories })),
-          '235:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '246:39'), alter(own, { histories })),
+          '246:7',
         ),
       })
     }
@@ -480,7 +501,7 @@ export function withoutOldRoutes(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/migration.mu:239 */
+/** spec/cluster/migration.mu:250 */
 export function hasOldRoute(history: History, cib: Cib): boolean {
   return history.outcomes.items.some(
     o => o.latest &&
@@ -493,7 +514,7 @@ export function hasOldRoute(history: History, cib: Cib): boolean {
   )
 }
 
-/** spec/cluster/migration.mu:247 */
+/** spec/cluster/migration.mu:258 */
 export function endsInMigration(history: History): boolean {
   const o = lastAction(history.outcomes)
   if (o !== null) return o.task === 'migrate_to' || o.task === 'migrate_from' && showsFailure(o)
@@ -502,7 +523,7 @@ export function endsInMigration(history: History): boolean {
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:253)
+ * (spec/cluster/migration.mu:264)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
@@ -523,21 +544,21 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
 /**
  * The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
  * restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
- * (spec/cluster/migration.mu:269)
+ * (spec/cluster/migration.mu:280)
  */
 export function deadlockedMigrations(transition: Transition): SortedSet<string> {
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '274:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '285:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '272:20').resource ?? 0, '272:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '283:20').resource ?? 0, '283:5').name),
   )
 }
 
 /**
  * Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
- * (spec/cluster/migration.mu:279)
+ * (spec/cluster/migration.mu:290)
  */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
   const transition = runScheduler(cib)
@@ -545,7 +566,7 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
   return size(barred) === 0 ? transition : runScheduler(withoutMigrationOf(cib, barred))
 }
 
-/** spec/cluster/migration.mu:285 */
+/** spec/cluster/migration.mu:296 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -560,26 +581,26 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:299) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:310) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
     pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '301:23').resource ?? 0)] as const
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '312:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:305 */
+/** spec/cluster/migration.mu:316 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '307:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '308:24').place ?? 0, '308:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '318:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '319:24').place ?? 0, '319:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:312)
+ * (spec/cluster/migration.mu:323)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const source = first(

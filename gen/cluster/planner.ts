@@ -25,6 +25,7 @@ import { hidesFailure, withoutCleanedUp } from '../cluster/cleanup.ts'
 import { type GateMemory, GateMemoryShape, emptyMemory } from '../cluster/gate/memory.ts'
 import { type Cluster, ClusterShape, type ShutdownLock, ShutdownLockShape, booleanValue } from '../cluster/messages.ts'
 import {
+  endsBrokenMigration,
   endsDanglingMigration,
   scheduleWithoutDeadlock,
   withReprobes,
@@ -40,7 +41,7 @@ import { withNodeHistory } from '../cluster/peers.ts'
 import { withNewcomersBanned } from '../cluster/planner/bans.ts'
 import { promotionRetry, withPromotionsPaused } from '../cluster/planner/promotions.ts'
 import { type Replan, ReplanShape } from '../cluster/planner/replanning.ts'
-import { probesFirst } from '../cluster/probes-first.ts'
+import { probesFirst, withoutAnsweredProbes } from '../cluster/probes-first.ts'
 import { overdueClearings } from '../cluster/recheck.ts'
 import {
   probingBeforeUnfencing,
@@ -97,7 +98,7 @@ const { itemAt, replaceAt } = partialOps(file)
  * - `urgent`: a ticket is lost while actions are in flight, or while the cluster is `startingUp` and waits for its nodes.
  * - `hasLeftovers`: a member has yet to probe a resource that its previous daemon may have left active.
  *
- * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:37)
+ * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:38)
  */
 export type PlanInput = Rec & {
   readonly cluster: Cluster
@@ -120,7 +121,7 @@ export type PlanInput = Rec & {
  * - `replans`: when and why to plan again. Without any, the cluster rests after these steps.
  * - `notifiesOnce`: the next plan would only repeat the notifications until a fencing or another action has ended.
  * - `cluster`, `transition`, `graph`: the replica with its locks, and the scheduler's result. Its `deferred` actions are no steps.
- * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:72)
+ * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:73)
  */
 export type TransitionPlan = Rec & {
   readonly steps: SortedMap<number, Step>
@@ -209,7 +210,7 @@ const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
 const Passes$ = maker<Deed>('kind')
 const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 
-/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:54) */
+/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:55) */
 export function idleInput(cib: Cib): PlanInput {
   return PlanInput$({
     cluster: Cluster$({ source: '', cib, hosts: emptyMap<NodeId, number>() }),
@@ -228,7 +229,7 @@ export function idleInput(cib: Cib): PlanInput {
   })
 }
 
-/** spec/cluster/planner.mu:85 */
+/** spec/cluster/planner.mu:86 */
 export function planTransition(input2: PlanInput): TransitionPlan {
   const cluster = withLocks(input2.cluster, input2.locks)
   const cib = schedulerInput(cluster.cib, input2)
@@ -312,12 +313,12 @@ export function planTransition(input2: PlanInput): TransitionPlan {
   return alter(plan, { begins: true })
 }
 
-/** spec/cluster/planner.mu:138 */
+/** spec/cluster/planner.mu:139 */
 export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
   return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
 }
 
-/** spec/cluster/planner.mu:142 */
+/** spec/cluster/planner.mu:143 */
 export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   let cib2: Cib = cib
   if (!input2.urgent) {
@@ -327,9 +328,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '153:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '154:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '154:37'), history), '154:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '155:37'), history), '155:5'),
     })
   }
   if (input2.protocol < gateProtocol) {
@@ -342,7 +343,7 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   return cib2
 }
 
-/** The fail counts to clear before anything else. (spec/cluster/planner.mu:168) */
+/** The fail counts to clear before anything else. (spec/cluster/planner.mu:169) */
 export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
@@ -353,7 +354,7 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
 
 /**
  * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
- * (spec/cluster/planner.mu:175)
+ * (spec/cluster/planner.mu:176)
  */
 export function afterProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -363,7 +364,7 @@ export function afterProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap
 
 /**
  * Removes the steps that have to wait for an event, and the orderings that would never be met.
- * (spec/cluster/planner.mu:180)
+ * (spec/cluster/planner.mu:181)
  */
 export function possibleSteps(
   steps: SortedMap<number, Step>,
@@ -388,7 +389,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:196) */
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:197) */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -402,19 +403,22 @@ export function informedSteps(
       steps2 = withoutEarlyUnfencing(steps2, cib)
     }
   }
+  if (input2.protocol >= gateProtocol) {
+    steps2 = withoutAnsweredProbes(steps2, withoutCleanedUp(input2.cluster.cib))
+  }
   if (!input2.urgent) {
     steps2 = probesFirst(steps2, work, probesMayFindActive(input2), !input2.unfencingFailed)
   }
   return steps2
 }
 
-/** spec/cluster/planner.mu:208 */
+/** spec/cluster/planner.mu:213 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:211 */
+/** spec/cluster/planner.mu:216 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -437,7 +441,7 @@ export function secureMigrations(
 
 /**
  * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:233)
+ * (spec/cluster/planner.mu:238)
  */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
@@ -456,6 +460,10 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
       ],
       ['a fencing ends the effects of a failure', input2.protocol >= gateProtocol && fencesAwayFailure(steps, work)],
       [
+        'a broken migration holds up a reload or a start',
+        input2.protocol >= gateProtocol && endsBrokenMigration(steps, work),
+      ],
+      [
         'a probe will bring a failure back into view',
         hidesFailure(plan.cluster.cib) && steps.values.some(s => probedResource(s) !== null),
       ],
@@ -464,7 +472,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:252 */
+/** spec/cluster/planner.mu:259 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

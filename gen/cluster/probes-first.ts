@@ -1,8 +1,10 @@
 // Written by `npm run gen` from spec/cluster/probes-first.mu. Do not edit.
 
-import { among, dropKeys, emptySet, given, pairs, size, union } from '../../src/core/ops.ts'
-import { type SortedMap, type SortedSet, setOf } from '../../src/core/value.ts'
-import { type Step, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
+import { alter, among, dropKeys, emptySet, given, mapValues, pairs, size, union } from '../../src/core/ops.ts'
+import { partialOps } from '../../src/core/partial.ts'
+import { type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { type Job, isActionEntry, isProbe, nodeHistoryOf, outcomesOf, showsFailure } from '../cluster/outcomes.ts'
+import { type Deed, type Step, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { isUrgent, withoutTicket } from '../cluster/ticket-loss.ts'
 import type { Cib } from '../policy/cib.ts'
 import type { Work_ } from '../policy/state.ts'
@@ -17,11 +19,16 @@ import type { Work_ } from '../policy/state.ts'
  * `CleanupOfClone` (cluster/models/ordinary-day) checks this as `noNeedlessStop`.
  */
 
+const file = 'spec/cluster/probes-first.mu'
+const { itemAt } = partialOps(file)
+
+const Passes$ = maker<Deed>('kind')
+
 /**
  * The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
  * is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
  * Probes that follow an unfencing are waited for only if one is `likelyActive`, and while `unfencingWorks`, since it may fail for ever.
- * `promotingAfterProbes` still covers them. (spec/cluster/probes-first.mu:18)
+ * `promotingAfterProbes` still covers them. (spec/cluster/probes-first.mu:19)
  */
 export function probesFirst(
   steps: SortedMap<number, Step>,
@@ -55,7 +62,32 @@ export function probesFirst(
   return necessaryFor(steps, union(probes, urgentAmong(steps, work.cib)))
 }
 
-/** spec/cluster/probes-first.mu:33 */
+/**
+ * Skips the probes whose answer is in the history. If the scheduler matches the members of a cloned group on one node to different
+ * instances, it asks for such a probe in every graph, and the rest of the graph would never run.
+ * (spec/cluster/probes-first.mu:36)
+ */
+export function withoutAnsweredProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
+  return mapValues(
+    steps,
+    s => given(
+      s.deed,
+      it =>
+        it.kind === 'Runs' && (isProbe(it.job) && isAnswered(it.job, it.host, cib))
+          ? alter(s, { deed: Passes$({ kind: 'Passes' }) })
+          : s,
+    ),
+  )
+}
+
+/** spec/cluster/probes-first.mu:44 */
+export function isAnswered(probe: Job, host: number, cib: Cib): boolean {
+  return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, host, '45:40')), probe).items.some(
+    o => isActionEntry(o) && o.task === 'monitor' && o.status === 0 && !showsFailure(o)
+  )
+}
+
+/** spec/cluster/probes-first.mu:48 */
 export function urgentAmong(steps: SortedMap<number, Step>, cib: Cib): SortedSet<number> {
   const names = withoutTicket(cib)
   return setOf<number>(
@@ -65,7 +97,7 @@ export function urgentAmong(steps: SortedMap<number, Step>, cib: Cib): SortedSet
   )
 }
 
-/** spec/cluster/probes-first.mu:38 */
+/** spec/cluster/probes-first.mu:53 */
 export function onlyStarts(steps: SortedMap<number, Step>): boolean {
   return steps.values.every(s => among<string>(taskOf(s), '', 'monitor', 'start'))
 }

@@ -66,7 +66,8 @@ import { type Ring, RingShape } from '../totem/types.ts'
  *
  * Assumptions:
  *
- * - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
+ * - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them. No probe, stop
+ * or demotion has `on-fail=ignore`.
  * - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
  * operator confirms the fencing of a node only if it is off, and unfences a node only if it runs no resources.
  * - A device that isolates a node without resetting it says so: by `automatic` or `on_target`, by the lack of `on`, by
@@ -92,39 +93,39 @@ const { round, valueAt } = partialOps(file)
 
 /**
  * A role of a resource. A promoted instance has both roles. Resources of two sites share a name only if they depend on one ticket.
- * (spec/cluster/properties.mu:35)
+ * (spec/cluster/properties.mu:36)
  */
 export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
 
 /**
  * A resource has taken a role on the emitting machine. `most` is 1 for a primitive, and otherwise `clone-max` or `promoted-max`.
- * (spec/cluster/properties.mu:39)
+ * (spec/cluster/properties.mu:40)
  */
 export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
 
-/** spec/cluster/properties.mu:40 */
+/** spec/cluster/properties.mu:41 */
 export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
 
 /**
  * A machine loses its power; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
- * (spec/cluster/properties.mu:42)
+ * (spec/cluster/properties.mu:43)
  */
 export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:43 */
+/** spec/cluster/properties.mu:44 */
 export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
 
 /**
  * The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
  * operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
- * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:79)
+ * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:80)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/cluster/properties.mu:80 */
+/** spec/cluster/properties.mu:81 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/cluster/properties.mu:81 */
+/** spec/cluster/properties.mu:82 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -132,34 +133,34 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/cluster/properties.mu:82 */
+/** spec/cluster/properties.mu:83 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/cluster/properties.mu:84)
+ * (spec/cluster/properties.mu:85)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
  * Fabric devices have cut all paths of a machine to its storage, or have restored one. The machine keeps running. `clean`: it has
- * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:125)
+ * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:126)
  */
 export type Isolated = Rec & { readonly kind: 'Isolated'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:126 */
+/** spec/cluster/properties.mu:127 */
 export type Reconnected = Rec & { readonly kind: 'Reconnected'; readonly machine: NodeId; readonly clean: boolean }
 
 /**
  * A ring without a majority unfences one of its members, which may undo a concurrent fencing by the other nodes. `once` still applies.
- * (spec/cluster/properties.mu:128)
+ * (spec/cluster/properties.mu:129)
  */
 export type Contested = Rec & { readonly kind: 'Contested'; readonly machine: NodeId }
 
 /**
  * The faults ended long enough ago, there is quorum, and some member can fence each lost node. `runnable` gives the number of
  * instances that the CIB and the fail counts allow on the nodes that are up. `idle`: only recurring monitors run, and no transition is
- * open. (spec/cluster/properties.mu:211)
+ * open. (spec/cluster/properties.mu:212)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -169,7 +170,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/cluster/properties.mu:223)
+ * (spec/cluster/properties.mu:224)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -177,7 +178,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/cluster/properties.mu:224 */
+/** spec/cluster/properties.mu:225 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -299,12 +300,12 @@ export const PromotedByScoreShape: RecordShape = {
   fields: [{ name: 'resource', shape: { kind: 'text' } }],
 }
 
-/** spec/cluster/properties.mu:45 */
+/** spec/cluster/properties.mu:46 */
 export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
   return get(active, role) ?? emptySet<NodeId>()
 }
 
-/** spec/cluster/properties.mu:46 */
+/** spec/cluster/properties.mu:47 */
 export function activated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   role: Role,
@@ -316,7 +317,7 @@ export function activated(
   )
 }
 
-/** spec/cluster/properties.mu:48 */
+/** spec/cluster/properties.mu:49 */
 export function deactivated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   roles: SortedSet<Role>,
@@ -332,12 +333,12 @@ export function deactivated(
   )
 }
 
-/** spec/cluster/properties.mu:51 */
+/** spec/cluster/properties.mu:52 */
 export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/cluster/properties.mu:213 */
+/** spec/cluster/properties.mu:214 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -384,26 +385,26 @@ function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:57 */
+/** spec/cluster/properties.mu:58 */
 function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, activated(state.active, role, node))
   x.assert(1, 'once', withinLimit(state.active, role, most))
 }
 
-/** spec/cluster/properties.mu:61 */
+/** spec/cluster/properties.mu:62 */
 function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
 }
 
-/** spec/cluster/properties.mu:64 */
+/** spec/cluster/properties.mu:65 */
 function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
 }
 
-/** spec/cluster/properties.mu:65 */
+/** spec/cluster/properties.mu:66 */
 function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
   const { state } = x
   x.assert(4, 'recovers', recovered(state.active, runnable, idle))
@@ -416,11 +417,11 @@ const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
 }
 
 const sitesOfActiveOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 58, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
-  /* 1 */ { kind: 'assert', file, line: 59, column: 18, text: 'withinLimit(active, role, most)' },
-  /* 2 */ { kind: 'assign', file, line: 62, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 64, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
-  /* 4 */ { kind: 'assert', file, line: 65, column: 59, text: 'recovered(active, runnable, idle)' },
+  /* 0 */ { kind: 'assign', file, line: 59, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 60, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 63, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 65, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 66, column: 59, text: 'recovered(active, runnable, idle)' },
 ]
 
 const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
@@ -436,12 +437,12 @@ const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
   draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:53 */
+/** spec/cluster/properties.mu:54 */
 export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'cluster/properties',
-  hash: '05c3102d362af108fe761ff71e06bc6c15d7b8621ac1862320db9c07e02413e1',
+  hash: 'c26c3c8403f914124eaf1c5ffc0359050bd3e7b5f1e1abe8dce0c6dfe02d6fbf',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -491,12 +492,12 @@ function reactOfSoundPlans(name: string): Reaction<SoundPlansWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:70 */
+/** spec/cluster/properties.mu:71 */
 function onActivationRefused(x: SoundPlansWork, node: NodeId): void {
   x.assert(0, 'nothingRefused', false)
 }
 
-/** spec/cluster/properties.mu:71 */
+/** spec/cluster/properties.mu:72 */
 function onPlansDiffer(x: SoundPlansWork, node: NodeId): void {
   x.assert(1, 'samePlans', false)
 }
@@ -508,8 +509,8 @@ const settingsOfSoundPlans: Settings<SoundPlansConfig> = {
 }
 
 const sitesOfSoundPlans: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 70, column: 57, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 71, column: 46, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 71, column: 57, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 72, column: 46, text: 'false' },
 ]
 
 const rulesOfSoundPlans: Rules<SoundPlansConfig, SoundPlansState> = {
@@ -521,13 +522,13 @@ const rulesOfSoundPlans: Rules<SoundPlansConfig, SoundPlansState> = {
 
 /**
  * The gate and the comparison of digests would hide the faults of a plan. This monitor reports them.
- * (spec/cluster/properties.mu:69)
+ * (spec/cluster/properties.mu:70)
  */
 export const SoundPlans: Machine<SoundPlansConfig, SoundPlansState> = {
   kind: 'monitor',
   name: 'SoundPlans',
   module: 'cluster/properties',
-  hash: '808ef67b6f81c9f4b325b775d1cd629917ddc171811bbd143a9113ca98d22469',
+  hash: '6b631902486f1319f1b495408e697df79ef22d1b5830aeb0afac667aaed40ea4',
   config: settingsOfSoundPlans.fields,
   phases: [],
   state: rulesOfSoundPlans.state,
@@ -589,25 +590,25 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:108 */
+/** spec/cluster/properties.mu:109 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/cluster/properties.mu:109 */
+/** spec/cluster/properties.mu:110 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/cluster/properties.mu:110 */
+/** spec/cluster/properties.mu:111 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/cluster/properties.mu:111 */
+/** spec/cluster/properties.mu:112 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -616,7 +617,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/cluster/properties.mu:116 */
+/** spec/cluster/properties.mu:117 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -626,13 +627,13 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/cluster/properties.mu:93 */
+/** spec/cluster/properties.mu:94 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '96:5')
-    at2 = valueAt(state.parents, at2, '97:13')
+    round(turn, 1000000, '97:5')
+    at2 = valueAt(state.parents, at2, '98:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -640,7 +641,7 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
 
 /**
  * Whether a revision provably lacks one of these changes. Its ancestors may be unknown, if a trace omits the nodes that made them.
- * (spec/cluster/properties.mu:103)
+ * (spec/cluster/properties.mu:104)
  */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
@@ -657,13 +658,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 108, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 109, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 110, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 112, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 113, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 114, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 117, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 109, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 110, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 111, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 113, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 114, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 115, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 118, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -677,12 +678,12 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:86 */
+/** spec/cluster/properties.mu:87 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'cluster/properties',
-  hash: '443c8031534400994896fbb26c10dca1f84b01e84b1b5fff406105a045a80698',
+  hash: '7c35963b2747c88615a2fe5cc8174f6984aa9072316c1027fd8974239df23e82',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -757,7 +758,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:140 */
+/** spec/cluster/properties.mu:141 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -776,7 +777,7 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/cluster/properties.mu:145 */
+/** spec/cluster/properties.mu:146 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
@@ -784,25 +785,25 @@ function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, 
   state.survivors = x.wrote(5, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:150 */
+/** spec/cluster/properties.mu:151 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(6, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:151 */
+/** spec/cluster/properties.mu:152 */
 function onIsolated(x: FencedIsOffWork, { machine }: Isolated, node: NodeId): void {
   const { state } = x
   state.isolated = x.wrote(7, union(state.isolated, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:152 */
+/** spec/cluster/properties.mu:153 */
 function onContested(x: FencedIsOffWork, { machine }: Contested, node: NodeId): void {
   const { state } = x
   state.survivors = x.wrote(8, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:155 */
+/** spec/cluster/properties.mu:156 */
 function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node: NodeId): void {
   const { state } = x
   x.assert(9, 'staysIsolated', clean || !has(state.confined, machine))
@@ -810,7 +811,7 @@ function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node
   state.confined = x.wrote(11, without(state.confined, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:160 */
+/** spec/cluster/properties.mu:161 */
 function onFencingOver(
   x: FencedIsOffWork,
   { node: target, action, done: done2, succeeded }: FencingOver,
@@ -828,7 +829,7 @@ function onFencingOver(
   )
 }
 
-/** spec/cluster/properties.mu:168 */
+/** spec/cluster/properties.mu:169 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(16, dropKeys(state.targets, setOf<NodeId>([node])))
@@ -842,24 +843,24 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 141, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 142, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 143, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 146, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 147, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 5 */ { kind: 'assign', file, line: 148, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 6 */ { kind: 'assign', file, line: 150, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 7 */ { kind: 'assign', file, line: 151, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
-  /* 8 */ { kind: 'assign', file, line: 153, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 9 */ { kind: 'assert', file, line: 156, column: 27, text: 'clean or machine not in confined' },
-  /* 10 */ { kind: 'assign', file, line: 157, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
-  /* 11 */ { kind: 'assign', file, line: 158, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 12 */ { kind: 'if', file, line: 162, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
-  /* 13 */ { kind: 'assert', file, line: 163, column: 25, text: 'target in isolated' },
-  /* 14 */ { kind: 'assign', file, line: 164, column: 7, text: 'confined := confined + { target }', field: 'confined' },
-  /* 15 */ { kind: 'assign', file, line: 166, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 16 */ { kind: 'assign', file, line: 169, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 17 */ { kind: 'assign', file, line: 170, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 142, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 143, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 144, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 147, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 148, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 149, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 151, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 152, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assign', file, line: 154, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 9 */ { kind: 'assert', file, line: 157, column: 27, text: 'clean or machine not in confined' },
+  /* 10 */ { kind: 'assign', file, line: 158, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 11 */ { kind: 'assign', file, line: 159, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 12 */ { kind: 'if', file, line: 163, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 13 */ { kind: 'assert', file, line: 164, column: 25, text: 'target in isolated' },
+  /* 14 */ { kind: 'assign', file, line: 165, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 15 */ { kind: 'assign', file, line: 167, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 170, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 17 */ { kind: 'assign', file, line: 171, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -883,12 +884,12 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:130 */
+/** spec/cluster/properties.mu:131 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'cluster/properties',
-  hash: 'ce0fbccae8fa1243f4487b1ddec03dde9442f0fe634b145b813ff36944c0a3a5',
+  hash: '33e6823fedd2e091d24be630dd313042151eebce4362a41ecadd81b14d57c824',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -962,7 +963,7 @@ function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:184 */
+/** spec/cluster/properties.mu:185 */
 function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
   const { state } = x
   if (x.asked(2, quorate && !has(state.departed, node))) {
@@ -970,12 +971,12 @@ function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void
   }
 }
 
-/** spec/cluster/properties.mu:187 */
+/** spec/cluster/properties.mu:188 */
 function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
   clear(x, machine)
 }
 
-/** spec/cluster/properties.mu:188 */
+/** spec/cluster/properties.mu:189 */
 function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
@@ -983,13 +984,13 @@ function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): v
   clear(x, node)
 }
 
-/** spec/cluster/properties.mu:193 */
+/** spec/cluster/properties.mu:194 */
 function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
   const { state } = x
   state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:198 */
+/** spec/cluster/properties.mu:199 */
 function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
   const { state } = x
   state.unreset = x.wrote(
@@ -1002,13 +1003,13 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
   )
 }
 
-/** spec/cluster/properties.mu:201 */
+/** spec/cluster/properties.mu:202 */
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '202:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '203:48'), target))
 }
 
-/** spec/cluster/properties.mu:194 */
+/** spec/cluster/properties.mu:195 */
 function clear(x: ResetInTimeWork, machine: NodeId): void {
   const { state } = x
   state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
@@ -1022,15 +1023,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 195, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 196, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 185, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 185, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 189, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 190, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 193, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 199, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 202, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 196, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 197, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 186, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 186, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 190, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 191, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 194, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 200, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 203, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -1050,13 +1051,13 @@ const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
 
 /**
  * Checks that a node has been reset when it counts as fenced by its watchdog. The reset may precede the wait for it, and a node that
- * has shut down without active resources needs no reset. (spec/cluster/properties.mu:176)
+ * has shut down without active resources needs no reset. (spec/cluster/properties.mu:177)
  */
 export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
   name: 'ResetInTime',
   module: 'cluster/properties',
-  hash: 'f28450a36bcb6dd31caec0787afd6e46c22d0092d4f98a0d7523740247cafdd2',
+  hash: 'd4ba22404cc7b6d49b18c66c690941db0b4270178f0b3b5d9ad600de6e2a79e4',
   config: settingsOfResetInTime.fields,
   phases: [],
   state: rulesOfResetInTime.state,
@@ -1117,7 +1118,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:230 */
+/** spec/cluster/properties.mu:231 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -1126,13 +1127,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/cluster/properties.mu:233 */
+/** spec/cluster/properties.mu:234 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:234 */
+/** spec/cluster/properties.mu:235 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -1145,9 +1146,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 231, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 233, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 234, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 232, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 234, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 235, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -1163,12 +1164,12 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:226 */
+/** spec/cluster/properties.mu:227 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'cluster/properties',
-  hash: 'ad1ea246f7f89544207fab44c120a98ea25ff40a4b5832be7d961a374f7efa8b',
+  hash: '95064e866e3781a22ec2cfb39aafe3586968f71422b79026d36c653900897c7d',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'a3ad08f11139bb9e204204e9941806fa811b4f94f36bea360cfae5b36150096d',
+  hash: '9081056fbf4cb1e2163d4adb966486eb147a009dc46ba78def8a3222bd1b0b57',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

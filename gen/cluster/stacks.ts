@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '83f61b36fb48bef1f59f4133752ed5987b1331616864d495f6af36b377bfdae2',
+  hash: '95748b4a23917b3b90e938f8a0c81e2127bb76b5d0d0d446276364eeaba8d785',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,6 +167,17 @@ fn stopsOn(step: Step, job: Job, host: int?): bool = match step.command {
 fn endsDanglingMigration(steps: map<int, Step>, work: SchedulerState): bool =
   exists _, s in steps: taskOf(s) == "stop" and s.action >= 0 and work.actions[s.action].endsDanglingMigration
 
+/// The same if the source is fenced, or if a stop ends a failed migration. The scheduler may count that as two instances of a clone.
+fn endsBrokenMigration(steps: map<int, Step>, work: SchedulerState): bool =
+  exists _, s in steps:
+    match s.command {
+      FenceNode(h, action) => action != "on" and exists r in work.resources: h in r.dangling
+      RunOperation(h, job) where job.task == "stop" =>
+        exists o in outcomesOf(nodeHistoryOf(work.cib.nodes[h]), job):
+          isActionEntry(o) and o.target != None and showsFailure(o)
+      _ => false
+    }
+
 /// Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
 /// partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
 /// Satellites do not

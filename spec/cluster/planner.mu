@@ -10,15 +10,16 @@ use policy/state: SchedulerState
 use cluster/cleanup: hidesFailure, withoutCleanedUp
 use cluster/gate/memory: GateMemory, emptyMemory
 use cluster/messages: Cluster, booleanValue
-use cluster/migration: endsDanglingMigration, scheduleWithoutDeadlock, withReprobes, withReprobesAsStops,
-  withSafeMigrations, withTargetsPrepared, withTargetsStoppedLast, withoutOldRoutes, withoutPromotableMigrations
+use cluster/migration: endsBrokenMigration, endsDanglingMigration, scheduleWithoutDeadlock, withReprobes,
+  withReprobesAsStops, withSafeMigrations, withTargetsPrepared, withTargetsStoppedLast, withoutOldRoutes,
+  withoutPromotableMigrations
 use cluster/recheck: overdueClearings
 use cluster/outcomes: nodeHistoryOf, withTransientValue
 use cluster/peers: withNodeHistory
 use cluster/planner/bans: withNewcomersBanned
 use cluster/planner/promotions: PausedPromotions, promotionRetry, withPromotionsPaused
 use cluster/planner/replanning: Replan
-use cluster/probes-first: probesFirst
+use cluster/probes-first: probesFirst, withoutAnsweredProbes
 use cluster/rejoining: probingBeforeUnfencing, stoppingSurvivorsFirst, unfencingOnlyWithQuorum, withoutEarlyUnfencing
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/shutdown-locks: ShutdownLocks, locksAfter, locksInForce, withLocks
@@ -199,6 +200,10 @@ fn informedSteps(inout steps: map<int, Step>, input: PlanInput, cib: Cib, work: 
     steps := probingBeforeUnfencing(steps, cib)
     if input.urgent { steps := withoutEarlyUnfencing(steps, cib) }
   }
+  // Waiting for a probe that has answered before would never end.
+  if input.protocol >= gateProtocol {
+    steps := withoutAnsweredProbes(steps, withoutCleanedUp(input.cluster.cib))
+  }
   // The scheduler takes a resource that has not been probed for stopped.
   if not input.urgent {
     steps := probesFirst(steps, work, probesMayFindActive(input), not input.unfencingFailed)
@@ -243,6 +248,8 @@ fn reasonsToReplan(plan: TransitionPlan, input: PlanInput, awaitsProbes: bool): 
     "a stop ends the last effect of a cleared failure": input.protocol >= gateProtocol
       and endsClearedFailure(steps, work.cib),
     "a fencing ends the effects of a failure": input.protocol >= gateProtocol and fencesAwayFailure(steps, work),
+    "a broken migration holds up a reload or a start": input.protocol >= gateProtocol
+      and endsBrokenMigration(steps, work),
     "a probe will bring a failure back into view": hidesFailure(plan.cluster.cib)
       and exists _, s in steps: probedResource(s) != None
   }

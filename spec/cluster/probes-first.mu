@@ -8,6 +8,7 @@
 
 use policy/cib: Cib
 use policy/state: SchedulerState
+use cluster/outcomes: Job, isActionEntry, isProbe, nodeHistoryOf, outcomesOf, showsFailure
 use cluster/steps: Step, probedResource, taskOf, necessaryFor, withSuccessors
 use cluster/ticket-loss: isUrgent, withoutTicket
 
@@ -29,6 +30,20 @@ fn probesFirst(steps: map<int, Step>, work: SchedulerState, likelyActive: bool, 
   }
   return necessaryFor(steps, probes + urgentAmong(steps, work.cib))
 }
+
+/// Skips the probes whose answer is in the history. If the scheduler matches the members of a cloned group on one node to different
+/// instances, it asks for such a probe in every graph, and the rest of the graph would never run.
+fn withoutAnsweredProbes(steps: map<int, Step>, cib: Cib): map<int, Step> =
+  {
+    id: match s.command {
+      RunOperation(h, job) where isProbe(job) and isAnswered(job, h, cib) => s with { command: PseudoAction }
+      _ => s
+    }
+    for id, s in steps
+  }
+fn isAnswered(probe: Job, host: int, cib: Cib): bool =
+  exists o in outcomesOf(nodeHistoryOf(cib.nodes[host]), probe):
+    isActionEntry(o) and o.task == "monitor" and o.status == 0 and not showsFailure(o)
 
 fn urgentAmong(steps: map<int, Step>, cib: Cib): set<int> {
   let names = withoutTicket(cib)

@@ -3,7 +3,8 @@
 ///
 /// Assumptions:
 ///
-/// - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them.
+/// - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them. No probe, stop
+///   or demotion has `on-fail=ignore`.
 /// - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
 ///   operator confirms the fencing of a node only if it is off, and unfences a node only if it runs no resources.
 /// - A device that isolates a node without resetting it says so: by `automatic` or `on_target`, by the lack of `on`, by

@@ -99,3 +99,8 @@ async function statusOf(host: Host): Promise<Status> {
 export function reloadOverSocket(host: Host): Promise<string> {
   return ask(host.file(`${state}/control`), { do: 'reload' }, 60_000).then(JSON.stringify, String)
 }
+
+/** Whether a line of a node's log shows that a safeguard of the controller has caught a faulty plan. */
+export function showsFaultyPlan(line: string): boolean {
+  return /the gate has refused|has computed another plan/.test(line)
+}

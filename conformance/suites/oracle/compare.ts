@@ -13,7 +13,7 @@ export interface Observation {
   readonly actions: ReadonlyMap<string, string>
   readonly failCounts: ReadonlyMap<string, string>
   readonly placement: ReadonlyMap<string, string>
-  /** What Pacemaker's scheduler has logged, as in `Move p1:0 ( op1 -> op2 )`. It is not compared, but shows the cause of a difference. */
+  /** What Pacemaker's scheduler has logged, as in `Move p1:0 ( op1 -> op2 )`. It shows the cause of a difference. Muster lists its faulty plans. */
   readonly decisions: readonly string[]
 }
 
@@ -37,6 +37,7 @@ export function compare(ours: Observation, theirs: Observation): Mismatch | unde
   const outputs = [ours, theirs].flatMap(one => one.exit?.output.split('\n')[0] || []).map(line => `  ${line}`)
   const actions = both(one => one.actions, 'actions of')
   const aspects: readonly (readonly [string, readonly string[]])[] = [
+    ['faulty plan', ours.decisions],
     ['settling', both(one => new Map([['settles', one.report ? 'yes' : 'no']]), 'the cluster')],
     [`exit code ${codeOf(ours)} instead of ${codeOf(theirs)}`, exits.length > 0 ? [...exits, ...outputs] : []],
     ['fencing', both(one => new Map(one.off.map(name => [name, 'off'])), 'power of')],

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs'
 import type { Exit } from '../../lab/command.ts'
 import type { Host } from '../../lab/hosts/host.ts'
-import { isSettled, muster, toolOverSocket } from '../../lab/hosts/muster.ts'
+import { isSettled, muster, showsFaultyPlan, toolOverSocket } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import type { Release } from '../../lab/hosts/release.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
@@ -23,6 +23,7 @@ export function musterDriver(checkout: string): Driver {
   return {
     stack: muster('muster', checkout, null),
     log: 'muster.log',
+    reads: (_, line) => (showsFaultyPlan(line) ? line : undefined),
     tool: toolOverSocket,
     idle: isSettled,
   }

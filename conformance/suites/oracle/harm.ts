@@ -1,6 +1,6 @@
 import type { Mismatch, Observation } from './compare.ts'
 
-/** Whether Muster has stopped, demoted or fenced more than Pacemaker, or has fewer healthy instances of a resource in some role. */
+/** Whether Muster has had a faulty plan, has stopped, demoted or fenced more than Pacemaker, or has fewer healthy instances of a resource in some role. */
 export function isHarmful({ ours, theirs }: Mismatch): boolean {
   const disturbs = (task: string): boolean =>
     [...ours.actions.keys()].some(key => timesRun(ours, key, task) > timesRun(theirs, key, task))
@@ -13,6 +13,7 @@ export function isHarmful({ ours, theirs }: Mismatch): boolean {
     ? []
     : [...theirs.actions].filter(([, all]) => all.split(' ').includes('start'))
   return (
+    ours.decisions.length > 0 ||
     ours.off.some(host => !theirs.off.includes(host)) ||
     ['stop', 'demote'].some(disturbs) ||
     [active, ['promoted']].some(lacks) ||

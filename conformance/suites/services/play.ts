@@ -1,4 +1,5 @@
 import { Lab } from '../../lab/hosts/lab.ts'
+import { showsFaultyPlan } from '../../lab/hosts/muster.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
 import { Cluster, namesOf } from './cluster.ts'
 import { activeTwice, downtime } from './history.ts'
@@ -44,6 +45,7 @@ export async function play(run: Run, folder: string): Promise<Outcome> {
   } else if (fenced.join(', ') !== namesOf(ending.fenced))
     failures.push(`fenced: ${fenced.join(', ') || 'no node'}; expected: ${namesOf(ending.fenced) || 'no node'}`)
 
+  failures.push(...lab.hosts.flatMap(host => host.log('muster.log').split('\n').filter(showsFaultyPlan)).slice(0, 3))
   const traces = failures.length === 0 ? await stack.conform?.(lab.hosts) : undefined
   if (traces && traces.verdict !== (scenario.unsafe ? 'rejected' : 'accepted'))
     failures.push(`muster conform: ${traces.verdict}`, ...traces.report.split('\n').slice(0, 8))

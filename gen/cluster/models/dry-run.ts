@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'fd2a512ac5957db2fb850706c68890cd9bf6c4c2ceea1b5608fa7aea05ba0010',
+  hash: 'b7f3aa48639c5a8d4ca167300eb0a7639fd795b54b179aa7412a2ceb8b2b51d9',
   config: settings.fields,
   phases: [],
   state: rules.state,

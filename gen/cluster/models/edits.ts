@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '8652444a6edf868c7d37875ce1f6152ebe70064437ea6f21e9057fe94f2ae6bc',
+  hash: 'bde095aa3746c74b47e6cf3387dcc52066a4691c3fec4097bafba98a558ee1b7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '958db096757f20b6124915b0dd965aec6896834d09425fb222c384e1a4fecae5',
+  hash: 'ae21073eece1ff06e4cd211bf4ccd3bf689c94f85355076a8d27805c671451f7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '2896202a8b600145b24179e6885f80973269c4799b7e7e8353d20a5447f8990a',
+  hash: '84b55446c7f0f0ca3e6645458f824692415287c924092d5d0b26ed1ba343d414',
   config: settings.fields,
   phases: [],
   state: rules.state,

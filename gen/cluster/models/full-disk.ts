@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'dc4ffe88c1bde9db6a0954e9a4deb5c2933e8a96dce01e22aeb608950dfe5872',
+  hash: 'fd6ea3eeae8d51ff28f8408b537f27e510d67dd7f9acff21f8b244f45e1b6d8b',
   config: settings.fields,
   phases: [],
   state: rules.state,

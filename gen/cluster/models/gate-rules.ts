@@ -550,7 +550,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '02dc1f8a45b23dde9ab5e8dcc509bca95799986f817ceca5f3693f3de4f279d5',
+  hash: '2e53cd029bbfb201f34b279a2164bfac1b761d1ca82ab738afd224f8c963d0b5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '90fdbde83c249aab6c2c65e0f8f9dcbf1fab36ad6d00cf466de399141cd24403',
+  hash: 'a5580f73e4d2debb2c0fda2cde934cdf3df1ebfe15ec773ff75dce4a7be8de4f',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '3e1d998cb8803d8be9eeefeeda0d6a3a27e39e29a204635ce8f304af8752472e',
+  hash: '55376baac324f5351b0fd8f2933a2c16c680a592ce97f629361b589fdebd3b4b',
   config: settings.fields,
   phases: [],
   state: rules.state,

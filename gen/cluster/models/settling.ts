@@ -391,7 +391,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '49472288dda02d7d5a3e8a982fce87d5e4c6615c5be18fc6b52272e974db5085',
+  hash: '577663709bffa1771e79940a06a5a293e32266cbf7b7e7068c149ff508078fc1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -145,7 +145,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '41ff0b2601f08e9060820282b67a343df52bde83b895450edc967902042e2edd',
+  hash: '90dbd8f5c67697d6a64ebd1547e3e9da12f76e5b28da4ed53d829b5247ffb04c',
   config: settings.fields,
   phases: [],
   state: rules.state,

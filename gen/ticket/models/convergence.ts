@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'c833ca50ade8e6cfc6e974791554fe96daca0c456eeeeffc26fd1040996cee71',
+  hash: '0e191f7048802e97fb24d68ae2f8f8113d61fd582c6cf50853360812e1298db9',
   config: settings.fields,
   phases: [],
   state: rules.state,

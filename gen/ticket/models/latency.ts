@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '2f5141539050aa6e139bf72d523e6a30b151afd55d573857539946eb3f802fce',
+  hash: 'f4b71ddd3c4d2e06c1bbf3c4b6760aca056ccf3cc46d49b3b084df0cbfd18692',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '13ba59181fd63e19f78aaee2cfb4c492349d2542d08933e51ce16ab265baf9f5',
+  hash: '9cf6b725b46f49527ce9418603d8154350f31b1a507b75ff23499c4799d74560',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -25,7 +25,7 @@ part of Controller {
   }
 
   /// Replaces the arrangements of the previous plan. Nodes that pause keep their timer, or frequent plans would prolong it for ever.
-  routine arrangeAnew(replans: list<Replan>) {
+  routine rearrange(replans: list<Replan>) {
     partial := false
     let continues = pausedPromotions != {} and exists replan in replans: replan is ReplanAfterPause(_, _)
     if armed(replanPause) and not continues { cancel replanPause }

@@ -234,7 +234,7 @@ part of Controller {
       vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)
       if vacant[ticket] and not done { emit TicketStopped(ticket) }
     }
-    arrangeAnew(plan.replans)
+    rearrange(plan.replans)
     onlyNotified := plan.notifiesOnce
     locks := plan.locks
     if not urgent and exists _, lock in locks: lock.since == None { requestReading() }

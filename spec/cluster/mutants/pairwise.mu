@@ -1,8 +1,9 @@
 /// Faults of the planner that the generated models catch.
 
 use cluster/controller: Controller
-use cluster/models/pairwise/generated: Pairwise3, Pairwise6, Pairwise13, Pairwise23, Pairwise27, Pairwise36, Pairwise44,
-  Pairwise45, Pairwise63, Pairwise71, Pairwise75, Pairwise77, Pairwise78, Pairwise79, Pairwise81, Pairwise86
+use cluster/models/pairwise/generated: Pairwise3, Pairwise4, Pairwise6, Pairwise13, Pairwise23, Pairwise27, Pairwise30,
+  Pairwise36, Pairwise44, Pairwise45, Pairwise63, Pairwise71, Pairwise75, Pairwise77, Pairwise78, Pairwise79,
+  Pairwise81, Pairwise86
 
 /// No transition follows a recovery that has no start on the same node.
 mutant DemotionLeavesRoleVacant of Controller on Pairwise3 {
@@ -117,5 +118,17 @@ mutant LeavesRoleVacant of Controller on Pairwise45 {
 /// The failure on a node that has been fenced keeps a resource stopped until the next event.
 mutant FencedFailureKeepsStopped of Controller on Pairwise13 {
   change `fencesAwayFailure(steps, work)` to `false`
+  caught by survivorActs
+}
+
+/// After the failed migration of a cloned group, the target is probed for ever.
+mutant ProbesForEver of Controller on Pairwise4 {
+  change `and isAnswered(job, h, cib)` to `and false`
+  caught by transitionsEnd
+}
+
+/// A reload is lost if the source of the migration that has replaced it is fenced.
+mutant ReloadLostAfterFencing of Controller on Pairwise30 {
+  change `endsBrokenMigration(steps, work)` to `false`
   caught by survivorActs
 }

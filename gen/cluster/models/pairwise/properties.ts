@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '087628da487f614eba726d88ffb7f3ac538c9ad0cc06650777d26bf1098af216',
+  hash: 'f0771b7dc94e9abed2d85be1e95fe3fc51caa71d52d7a33a9e8d90abe4d910ea',
   config: settings.fields,
   phases: [],
   state: rules.state,

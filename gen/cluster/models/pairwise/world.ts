@@ -59,6 +59,8 @@ import {
   EndedShape,
   type FencingNeeded,
   FencingNeededShape,
+  type Finished,
+  FinishedShape,
   type Inherited,
   InheritedShape,
   type Order,
@@ -336,6 +338,9 @@ const Continue$ = maker<DirectorMove>('kind')
 const Strike$ = maker<DirectorMove>('kind', '_1')
 const Propose$ = maker<DirectorMove>('kind', 'node', 'job')
 const AwaitsBoot$ = maker<AwaitsBoot>('kind')
+const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
+const Finished$ = maker<Finished>('kind', 'job', 'ending')
+const ReadClock$ = maker<ReadClock>('kind')
 const Inherited$ = maker<Inherited>('kind', 'probes', 'sameBoot')
 const JoinRing$ = maker<JoinRing>('kind')
 const CleanupRequest$ = maker<CleanupRequest>('resource', 'node', 'alone', 'refresh', 'task', 'interval')
@@ -346,7 +351,6 @@ const SetTicket$ = maker<Order>('kind', 'ticket', 'granted', 'standby')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const LocalTime$ = maker<LocalTime>('utc', 'offset')
 const ClockRead$ = maker<ClockRead>('kind', 'reading')
-const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const AgentCalled$ = maker<AgentCalled>('kind', 'job', 'definition')
 const FencingBusy$ = maker<FencingBusy>('kind', 'busy')
@@ -942,7 +946,7 @@ export const Director: Machine<DirectorConfig, DirectorState, {
   kind: 'machine',
   name: 'Director',
   module: 'cluster/models/pairwise/world',
-  hash: 'c3f001d9c5b428a7576a8e252e18ba3de767d3627f5e071541273b2deef11ce4',
+  hash: 'decf289132f851f08d720d4bcafbfc73271ed0bc2607abe1263e2724bfc6f0fd',
   config: settingsOfDirector.fields,
   phases: [],
   state: rulesOfDirector.state,
@@ -981,6 +985,7 @@ export interface DirectedHostState {
   readonly configured: string
   readonly planned: string
   readonly awaitsDevice: boolean
+  readonly lastMonitor: Job | null
   readonly armed: SortedSet<Named>
 }
 
@@ -996,6 +1001,7 @@ function freshOfDirectedHost(): DirectedHostState {
     configured: '',
     planned: '',
     awaitsDevice: false,
+    lastMonitor: null,
     armed: emptySet(),
   }
 }
@@ -1008,6 +1014,7 @@ function copyOfDirectedHost(state: DirectedHostState): Open<DirectedHostState> {
     configured: state.configured,
     planned: state.planned,
     awaitsDevice: state.awaitsDevice,
+    lastMonitor: state.lastMonitor,
     armed: state.armed,
   }
 }
@@ -1031,19 +1038,31 @@ function reactOfDirectedHost(name: string): Reaction<DirectedHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:311 */
+/** spec/cluster/models/pairwise/world.mu:312 */
 function onStartOfDirectedHost(x: DirectedHostWork): void {
   x.send(AwaitsBoot$({ kind: 'AwaitsBoot' }), 3)
 }
 
-/** spec/cluster/models/pairwise/world.mu:312 */
+/**
+ * The next monitor and the next reading of the clock come at once, since each delay would multiply the states.
+ * (spec/cluster/models/pairwise/world.mu:314)
+ */
 function onMachineState(x: DirectedHostWork, { active: copies, now: time }: MachineState): void {
   const { state } = x
   state.active = x.wrote(2, copies)
   state.now = x.wrote(3, time)
+  const job = state.lastMonitor
+  if (job !== null) {
+    x.emit(Finished$({
+      kind: 'Finished',
+      job,
+      ending: Ending$({ status: 0, code: monitorCode(state.active, job.name), at: state.now, reason: '' }),
+    }))
+  } else {}
+  x.emit(ReadClock$({ kind: 'ReadClock' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:316 */
+/** spec/cluster/models/pairwise/world.mu:322 */
 function onMayBoot(x: DirectedHostWork): void {
   const { state } = x
   if (x.asked(4, size(state.active) !== 0)) {
@@ -1058,7 +1077,7 @@ function onMayBoot(x: DirectedHostWork): void {
   x.emit(JoinRing$({ kind: 'JoinRing' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:322 */
+/** spec/cluster/models/pairwise/world.mu:328 */
 function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   const { config } = x
   const changed = config.features.change === 'none' ? emptySet<string>() : setOf<string>(['web'])
@@ -1093,28 +1112,28 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:334 */
+/** spec/cluster/models/pairwise/world.mu:340 */
 function onSynchronized(x: DirectedHostWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(5, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:335 */
+/** spec/cluster/models/pairwise/world.mu:341 */
 function onReconfigured(x: DirectedHostWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:336 */
+/** spec/cluster/models/pairwise/world.mu:342 */
 function onPlanned(x: DirectedHostWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(7, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:337 */
+/** spec/cluster/models/pairwise/world.mu:343 */
 function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): void {
   const { config, state } = x
-  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '338:39').definition === state.configured
+  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '344:39').definition === state.configured
   x.emit(ParametersCompared$({
     kind: 'ParametersCompared',
     job,
@@ -1122,16 +1141,19 @@ function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:344 */
+/** spec/cluster/models/pairwise/world.mu:350 */
 function onReadClock(x: DirectedHostWork): void {
   const { state } = x
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: state.now, offset: 0 }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:346 */
+/** spec/cluster/models/pairwise/world.mu:352 */
 function onRun(x: DirectedHostWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(8, job.interval > 0 || job.task === 'expect')) {
+  if (x.asked(8, job.name === 'web' && job.task !== 'notify')) {
+    state.lastMonitor = x.wrote(9, job.interval > 0 ? job : null)
+  }
+  if (x.asked(10, job.interval > 0 || job.task === 'expect')) {
     x.emit(Ended$({
       kind: 'Ended',
       job,
@@ -1147,24 +1169,24 @@ function onRun(x: DirectedHostWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:356 */
+/** spec/cluster/models/pairwise/world.mu:365 */
 function onAgentEnded(x: DirectedHostWork, { job, code, active: copies }: AgentEnded): void {
   const { state } = x
-  state.active = x.wrote(9, copies)
+  state.active = x.wrote(11, copies)
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: state.now, reason: '' }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:361 */
+/** spec/cluster/models/pairwise/world.mu:370 */
 function onFencingNeeded(x: DirectedHostWork, { requests }: FencingNeeded): void {
   reportFencing(x, size(requests) !== 0)
 }
 
-/** spec/cluster/models/pairwise/world.mu:362 */
+/** spec/cluster/models/pairwise/world.mu:371 */
 function onRegular(x: DirectedHostWork): void {
   reportFencing(x, false)
 }
 
-/** spec/cluster/models/pairwise/world.mu:363 */
+/** spec/cluster/models/pairwise/world.mu:372 */
 function reportFencing(x: DirectedHostWork, busy: boolean): void {
   const { state } = x
   if (x.asked(0, busy !== state.awaitsDevice)) {
@@ -1182,16 +1204,18 @@ const settingsOfDirectedHost: Settings<DirectedHostConfig> = {
 }
 
 const sitesOfDirectedHost: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 364, column: 8, text: 'busy != awaitsDevice' },
-  /* 1 */ { kind: 'assign', file, line: 365, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
-  /* 2 */ { kind: 'assign', file, line: 313, column: 5, text: 'active := copies', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 314, column: 5, text: 'now := time', field: 'now' },
-  /* 4 */ { kind: 'if', file, line: 317, column: 8, text: 'active != {}' },
-  /* 5 */ { kind: 'assign', file, line: 334, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 6 */ { kind: 'assign', file, line: 335, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 7 */ { kind: 'assign', file, line: 336, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 8 */ { kind: 'if', file, line: 347, column: 8, text: 'job.interval > 0 or job.task == "expect"' },
-  /* 9 */ { kind: 'assign', file, line: 357, column: 5, text: 'active := copies', field: 'active' },
+  /* 0 */ { kind: 'if', file, line: 373, column: 8, text: 'busy != awaitsDevice' },
+  /* 1 */ { kind: 'assign', file, line: 374, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
+  /* 2 */ { kind: 'assign', file, line: 315, column: 5, text: 'active := copies', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 316, column: 5, text: 'now := time', field: 'now' },
+  /* 4 */ { kind: 'if', file, line: 323, column: 8, text: 'active != {}' },
+  /* 5 */ { kind: 'assign', file, line: 340, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 6 */ { kind: 'assign', file, line: 341, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 7 */ { kind: 'assign', file, line: 342, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 8 */ { kind: 'if', file, line: 353, column: 8, text: 'job.name == "web" and job.task != "notify"' },
+  /* 9 */ { kind: 'assign', file, line: 354, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
+  /* 10 */ { kind: 'if', file, line: 356, column: 8, text: 'job.interval > 0 or job.task == "expect"' },
+  /* 11 */ { kind: 'assign', file, line: 366, column: 5, text: 'active := copies', field: 'active' },
 ]
 
 const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
@@ -1201,6 +1225,7 @@ const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
     { name: 'configured', shape: { kind: 'text' }, durable: false },
     { name: 'planned', shape: { kind: 'text' }, durable: false },
     { name: 'awaitsDevice', shape: { kind: 'bool' }, durable: false },
+    { name: 'lastMonitor', shape: { kind: 'option', of: JobShape }, durable: false },
   ],
   fresh: freshOfDirectedHost,
   react: reactOfDirectedHost,
@@ -1213,13 +1238,13 @@ const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
  */
 export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
   hears: Synchronized | Reconfigured | Planned | CompareParameters | ReadClock | Run | FencingNeeded | Regular,
-  emits: Inherited | JoinRing | Ask | ParametersCompared | ClockRead | Ended,
+  emits: Finished | ReadClock | Inherited | JoinRing | Ask | ParametersCompared | ClockRead | Ended,
   messages: MachineState | MayBoot | RunErrand | AgentEnded | FencingBusy | AwaitsBoot | AgentCalled,
 }> = {
   kind: 'machine',
   name: 'DirectedHost',
   module: 'cluster/models/pairwise/world',
-  hash: 'af04fdd721e0eeb259a4c5b99f6143fd369a585720ca5c9ab240e9d4fdbea0f9',
+  hash: '5df9d53fbcf183f557183ff6b4d7d1504b04e465ef50964b0384e1f6dad896c7',
   config: settingsOfDirectedHost.fields,
   phases: [],
   state: rulesOfDirectedHost.state,
@@ -1236,7 +1261,16 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
     RegularShape,
   ],
   sends: [FencingBusyShape, AwaitsBootShape, AgentCalledShape],
-  emits: [InheritedShape, JoinRingShape, AskShape, ParametersComparedShape, ClockReadShape, EndedShape],
+  emits: [
+    FinishedShape,
+    ReadClockShape,
+    InheritedShape,
+    JoinRingShape,
+    AskShape,
+    ParametersComparedShape,
+    ClockReadShape,
+    EndedShape,
+  ],
   sites: sitesOfDirectedHost,
   rules: rulesOfDirectedHost,
   configure: (self, given) => configure(settingsOfDirectedHost, self, given),

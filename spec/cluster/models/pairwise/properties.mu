@@ -121,6 +121,7 @@ model Pairwise {
   always once: 3.isActiveOnce
   always oppositesApart: 3.areOppositesApart
   always yieldsAtOnce: no n in members, d in room: delaysYielding(n, d)
+  always transitionsEnd: forall n in members: n.replica.place.index <= 400
   always survivorActs: no n in members: n.id == 2 and restsTooEarly(n)
   always eventually recovers:
     3.finished

@@ -15,8 +15,8 @@ use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
 use cluster/leases: Leases
-use cluster/messages: AgentExited, ClockRead, CompareParameters, FencingNeeded, Inherited, ParametersCompared, Planned,
-  ReadClock, Reconfigured, RunAgent, SubmitRequest, Synchronized
+use cluster/messages: AgentExited, ClockRead, CompareParameters, FencingNeeded, Finished, Inherited, ParametersCompared,
+  Planned, ReadClock, Reconfigured, RunAgent, SubmitRequest, Synchronized
 use cluster/outcomes: AgentResult, Instance, Job, isProbe
 use cluster/properties: PoweredOff
 use cluster/replication: CibStore, Replicator
@@ -306,12 +306,18 @@ machine DirectedHost {
     configured: text = ""
     planned: text = ""
     awaitsDevice: bool = false
+    lastMonitor: Job? = None
   }
 
   on start { send AwaitsBoot to 3 }
+  /// The next monitor and the next reading of the clock come at once, since each delay would multiply the states.
   on MachineState(active: copies, now: time) {
     active := copies
     now := time
+    if lastMonitor is Some(job) {
+      emit Finished(job, ending: AgentResult(status: 0, code: monitorCode(active, job.name), at: now))
+    }
+    emit ReadClock
   }
   on MayBoot {
     if active != {} {
@@ -344,6 +350,9 @@ machine DirectedHost {
   on ReadClock { emit ClockRead(reading: LocalTime(utc: now, offset: 0)) }
 
   on RunAgent(job) {
+    if job.name == "web" and job.task != "notify" {
+      lastMonitor := if job.interval > 0 then Some(job) else None
+    }
     if job.interval > 0 or job.task == "expect" {
       emit AgentExited(
         job,
