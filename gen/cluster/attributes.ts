@@ -750,7 +750,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'a4f277df8fdd1f54716d36930f1d22d6437858ebd3efd30fc36bfe3f9235bceb',
+  hash: 'd1daa4de60795b50aecdfc0aca2e461551a37cc1a2f254a279cd0d7cd1ae25fb',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

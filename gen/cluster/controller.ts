@@ -4139,7 +4139,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'b2a24595064c5cff2e6e957e6f3e7c9f633ee8b07d6d511015a6f47a4903ba7f',
+  hash: '1b2fc1abebb7258346a6555564c31efb70d1e49c73dfe046e41c76c1c7c57665',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

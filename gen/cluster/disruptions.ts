@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '97e0723450f317742ba12778e74ff2fe228b93f9980070d9f44f72d0466ae18c',
+  hash: 'b6f2499ce9a97a553f75a7586021c0f64026d98acd563f396098e01e538e9794',
   config: settings.fields,
   phases: [],
   state: rules.state,

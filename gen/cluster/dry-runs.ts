@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'ba97314545f24baae26990405f2a8c7df16fab32523069c906ce5f6d5a5d87c0',
+  hash: '0d47826e0ec2ed23b79113362031d976790c6217063dc1e209117ae725326d83',
   config: settings.fields,
   phases: [],
   state: rules.state,

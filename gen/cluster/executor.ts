@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '25199fb5b2842a6ecb13ea70b3b00c331eabfe866eba194b0012b04c9f17e570',
+  hash: '08e8dc906a66748a45c41d33041eb79ccda5189eff1366259446e59a443e6c55',
   config: settings.fields,
   phases: [],
   state: rules.state,

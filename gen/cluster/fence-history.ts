@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '66a9c2a42dd6011316a47ee83a457a19a8cd7e221fded068ae4be65225f4d84e',
+  hash: '6ece4a9c7de95f159fb2d1487247725db8845724bdd3b5487a35afbbea662320',
   config: settings.fields,
   phases: [],
   state: rules.state,

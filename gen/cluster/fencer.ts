@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: '7c9ff43031c2c066b8bad20086cfc5fa6d58510612d58e580bef20a34b7a420a',
+  hash: 'c90b881cb56779fa7b2f45770bc95b180ae965cef211db7734e01837e9983833',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '9d3847a2c315d9ae02e33af376220b284ad9a705a34bfe541b4d3b825ca816da',
+  hash: 'bd1c9d13d72da5c719615d4d514f5be9b6fb27b66db3d5d72539cd2a6236a452',
   config: settings.fields,
   phases: [],
   state: rules.state,

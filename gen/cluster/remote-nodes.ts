@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '9081056fbf4cb1e2163d4adb966486eb147a009dc46ba78def8a3222bd1b0b57',
+  hash: '7dda43cb8fbaeb15765a9f1e88f1667033907adf5e4508c4161cd4d1b81c0de5',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

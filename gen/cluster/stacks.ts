@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '95748b4a23917b3b90e938f8a0c81e2127bb76b5d0d0d446276364eeaba8d785',
+  hash: 'e9cd8735a133512792c4594cee890da54339e6d90910e2a70cd1bd29702a437f',
   config: settings.fields,
   phases: [],
   state: rules.state,

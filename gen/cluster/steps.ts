@@ -489,7 +489,7 @@ export function hasClearedFailure(entries: List<Outcome>): boolean {
 }
 
 /**
- * Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped.
+ * Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped or unpromoted.
  * (spec/cluster/steps.mu:221)
  */
 export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): boolean {
@@ -517,11 +517,14 @@ export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): 
     }
   }
   return names.items.some(
-    name2 => allNamed(work, name2).items.every(r => itemAt(work.resources, r, '234:66').place === null)
+    name2 => allNamed(work, name2).items.every(
+      r => itemAt(work.resources, r, '237:9').place === null ||
+        itemAt(work.resources, topOf(work, r), '238:14').promotable && !isFullyPromoted(work, name2)
+    )
   )
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:238) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:242) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -545,7 +548,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:248)
+ * (spec/cluster/steps.mu:252)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -566,7 +569,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:262)
+ * find a resource to stop. (spec/cluster/steps.mu:266)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -580,7 +583,7 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
     )
 }
 
-/** spec/cluster/steps.mu:270 */
+/** spec/cluster/steps.mu:274 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -595,19 +598,19 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '281:56').name,
+    name: itemAt(work.resources, r, '285:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '282:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '286:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '283:54').name,
+    name: itemAt(work.resources, r, '287:54').name,
   })
   if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:292) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:296) */
 export function agentActionOf(task: Task): string {
   if (task === 'Start') return 'start'
   if (task === 'Stop') return 'stop'
@@ -620,10 +623,10 @@ export function agentActionOf(task: Task): string {
   return 'monitor'
 }
 
-/** spec/cluster/steps.mu:307 */
+/** spec/cluster/steps.mu:311 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '308:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '309:15')
+  const resource = itemAt(work.resources, r, '312:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '313:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -641,7 +644,7 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
 
 /**
  * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:326)
+ * (spec/cluster/steps.mu:330)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
@@ -661,18 +664,18 @@ export function expectedExitCode(resource: Resource, interval: number): number {
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:337)
+ * (spec/cluster/steps.mu:341)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
   return transition.synapses.items.some(
-    s => itemAt(work.actions, s.action, '341:7').task === 'Stop' &&
+    s => itemAt(work.actions, s.action, '345:7').task === 'Stop' &&
       given(
-        itemAt(work.actions, s.action, '342:19').resource,
+        itemAt(work.actions, s.action, '346:19').resource,
         it =>
           it !== null
-            ? itemAt(work.resources, it, '343:22').removed &&
-                itemAt(work.resources, topOf(work, it), '343:52').promotable
+            ? itemAt(work.resources, it, '347:22').removed &&
+                itemAt(work.resources, topOf(work, it), '347:52').promotable
             : false,
       )
   )
@@ -681,35 +684,35 @@ export function stopsSurplusInstance(transition: Transition): boolean {
 /**
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
- * (spec/cluster/steps.mu:350)
+ * (spec/cluster/steps.mu:354)
  */
 export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    return isProbe(job) && itemAt(cib.nodes, h, '351:60').promotions.items.some(score => score.name === job.name)
+    return isProbe(job) && itemAt(cib.nodes, h, '355:60').promotions.items.some(score => score.name === job.name)
   }
   return false
 }
 
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
- * (spec/cluster/steps.mu:356)
+ * (spec/cluster/steps.mu:360)
  */
 export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
-    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '359:50').promotions.items.some(
+    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '363:50').promotions.items.some(
       score => score.name === command.job.name
     )
       ? startsAfterFailure(command, cib)
       : false)
 }
 
-/** spec/cluster/steps.mu:364 */
+/** spec/cluster/steps.mu:368 */
 export function startsAfterFailure(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
     if (job.task === 'start') {
-      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '366:42')), job).items.some(
+      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '370:42')), job).items.some(
         o => isActionEntry(o) && showsFailure(o)
       )
     }
@@ -721,14 +724,14 @@ export function startsAfterFailure(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether an action is of a promotable clone. Constraints can make its instances eligible without any promotion score.
- * (spec/cluster/steps.mu:371)
+ * (spec/cluster/steps.mu:375)
  */
 export function isOfPromotable(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     return indices(work.resources).items.some(
-      r => itemAt(work.resources, r, '374:7').name === job.name &&
-        itemAt(work.resources, topOf(work, r), '374:46').promotable
+      r => itemAt(work.resources, r, '378:7').name === job.name &&
+        itemAt(work.resources, topOf(work, r), '378:46').promotable
     )
   }
   return false
@@ -737,7 +740,7 @@ export function isOfPromotable(command: Deed, work: Work_): boolean {
 /**
  * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
  * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
- * (spec/cluster/steps.mu:380)
+ * (spec/cluster/steps.mu:384)
  */
 export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
@@ -751,11 +754,11 @@ export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   }
 }
 
-/** spec/cluster/steps.mu:385 */
+/** spec/cluster/steps.mu:389 */
 export function isFullyPromoted(work: Work_, name2: string): boolean {
   const chosen = setOf<number>(
     indices(work.resources).items.filter(
-      r => itemAt(work.resources, r, '389:11').name === name2 && itemAt(work.resources, r, '389:46').next === promoted
+      r => itemAt(work.resources, r, '393:11').name === name2 && itemAt(work.resources, r, '393:46').next === promoted
     ),
   )
   return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))

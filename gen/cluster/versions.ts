@@ -267,7 +267,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '3eb0b468bdb907d109e75e1e17ab14f5b7cef61e023ad7b0197e1ec17849e958',
+  hash: 'eb0517f5bcc68358e869e89b6df7c2c2983dc9d4a51020a5b32d9cf3a479e22b',
   config: settings.fields,
   phases: [],
   state: rules.state,

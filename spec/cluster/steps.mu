@@ -217,7 +217,7 @@ fn endsClearedFailure(steps: map<int, Step>, cib: Cib): bool =
 fn hasClearedFailure(entries: list<OpHistoryEntry>): bool =
   (exists o in entries: isActionEntry(o) and showsFailure(o)) and no o in entries: o.isLastFailure
 
-/// Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped.
+/// Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped or unpromoted.
 fn fencesAwayFailure(steps: map<int, Step>, work: SchedulerState): bool {
   var names: set<text> = {}
   for _, s in steps {
@@ -231,7 +231,11 @@ fn fencesAwayFailure(steps: map<int, Step>, work: SchedulerState): bool {
           }
     }
   }
-  return exists name in names: forall r in allNamed(work, name): work.resources[r].assignedNode == None
+  return
+    exists name in names:
+      forall r in allNamed(work, name):
+        work.resources[r].assignedNode == None
+          or work.resources[topOf(work, r)].promotable and not isFullyPromoted(work, name)
 }
 
 /// For each host, the action of the fencing step that has begun.

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'b7f3aa48639c5a8d4ca167300eb0a7639fd795b54b179aa7412a2ceb8b2b51d9',
+  hash: 'da1b6a4e4744817508e90a02f2396216aa239099b4712f12a9841fa11ba64a3c',
   config: settings.fields,
   phases: [],
   state: rules.state,

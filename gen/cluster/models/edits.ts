@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: 'bde095aa3746c74b47e6cf3387dcc52066a4691c3fec4097bafba98a558ee1b7',
+  hash: '62ac333fe678f15bfc09fa3341bd538b3f09f91bc8e2e2e246dda09a3c0439ad',
   config: settings.fields,
   phases: [],
   state: rules.state,

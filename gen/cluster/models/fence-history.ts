@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'ae21073eece1ff06e4cd211bf4ccd3bf689c94f85355076a8d27805c671451f7',
+  hash: '8e4c8ff48871a6e44898c3834a50911a7e3c92d294835ab50c08b0068d4cc34b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '84b55446c7f0f0ca3e6645458f824692415287c924092d5d0b26ed1ba343d414',
+  hash: 'c8d1bf5ee94852ba3085ce32f8ee26a78ada787a348dec83b200c356c765fdd3',
   config: settings.fields,
   phases: [],
   state: rules.state,

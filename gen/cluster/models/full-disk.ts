@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'fd6ea3eeae8d51ff28f8408b537f27e510d67dd7f9acff21f8b244f45e1b6d8b',
+  hash: '7a742b3b81a56c2d28e1ccf3a5b4a9f4f635d1656ebbe9d3b255a5a703abdfba',
   config: settings.fields,
   phases: [],
   state: rules.state,

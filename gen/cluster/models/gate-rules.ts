@@ -550,7 +550,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '2e53cd029bbfb201f34b279a2164bfac1b761d1ca82ab738afd224f8c963d0b5',
+  hash: '1f75804a2e0fd5a2e1c87521aec6d0bfbd6fecc4376ce643329b76b672d5358d',
   config: settings.fields,
   phases: [],
   state: rules.state,

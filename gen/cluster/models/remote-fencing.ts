@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'a5580f73e4d2debb2c0fda2cde934cdf3df1ebfe15ec773ff75dce4a7be8de4f',
+  hash: 'b73903d9a25a45b81944c6935d0137e558cb35e59f7fdcad1551f431e3c9d777',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '55376baac324f5351b0fd8f2933a2c16c680a592ce97f629361b589fdebd3b4b',
+  hash: '126d5dc894a5ebc8a5602cf53fe9f785874dc1f5433d94a6b956b84a538d4af8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -391,7 +391,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '577663709bffa1771e79940a06a5a293e32266cbf7b7e7068c149ff508078fc1',
+  hash: '14fb27fc01fac24c9334aba9e7238dc2d610b5ea361c47e2d39090dd3384910e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -145,7 +145,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '90dbd8f5c67697d6a64ebd1547e3e9da12f76e5b28da4ed53d829b5247ffb04c',
+  hash: '055ef5e78503130808077cec69372f48b1ce78b268908b2ba351f38ee21a39fe',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '0e191f7048802e97fb24d68ae2f8f8113d61fd582c6cf50853360812e1298db9',
+  hash: '32173f2dbacd48fec1aefe55c564205602300be253b718c6d23864dc45ddd51b',
   config: settings.fields,
   phases: [],
   state: rules.state,

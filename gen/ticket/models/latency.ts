@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'f4b71ddd3c4d2e06c1bbf3c4b6760aca056ccf3cc46d49b3b084df0cbfd18692',
+  hash: '2895b62bae96d9a13b861ac770a60a6c4288526ad2243dbb1e9ed6a8e8476588',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '9cf6b725b46f49527ce9418603d8154350f31b1a507b75ff23499c4799d74560',
+  hash: '49eab2e15e6625e59944873b39921145d65e989500a65436521d3fcfb13b20ae',
   config: settings.fields,
   phases: [],
   state: rules.state,

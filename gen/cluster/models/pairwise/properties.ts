@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: 'f0771b7dc94e9abed2d85be1e95fe3fc51caa71d52d7a33a9e8d90abe4d910ea',
+  hash: '3dfc9d1964429d36b350476edcf70529bc83cae77f0b8200a0bb87b9175d0caf',
   config: settings.fields,
   phases: [],
   state: rules.state,
