@@ -4139,7 +4139,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '1b2fc1abebb7258346a6555564c31efb70d1e49c73dfe046e41c76c1c7c57665',
+  hash: '9b537b6488be2ff7d7e0ab6116e84c050b1494fe9f7c39a4031a9efc004964f3',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'b6f2499ce9a97a553f75a7586021c0f64026d98acd563f396098e01e538e9794',
+  hash: '21f969a1e7a6828e0fad9c2e7db66679ebf991768b9ebac08e07fb8e376f5de6',
   config: settings.fields,
   phases: [],
   state: rules.state,

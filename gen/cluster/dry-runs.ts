@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '0d47826e0ec2ed23b79113362031d976790c6217063dc1e209117ae725326d83',
+  hash: 'cf07f470bdc1ac94c2febc5b0f2717f47009994cb1d46e8d922ab8a65ba8ecf8',
   config: settings.fields,
   phases: [],
   state: rules.state,

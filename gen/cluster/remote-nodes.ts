@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '7dda43cb8fbaeb15765a9f1e88f1667033907adf5e4508c4161cd4d1b81c0de5',
+  hash: '9c344acf42548821f0345c6d46151deeca6147578289f74f178d0481148acd29',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

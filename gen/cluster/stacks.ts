@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'e9cd8735a133512792c4594cee890da54339e6d90910e2a70cd1bd29702a437f',
+  hash: 'aa0edaeae6039dfd87acc24172a8ccdb168a01e38ff9c44b68866f262e006130',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -55,11 +55,12 @@ const { int, itemAt, max, min, range, valueAt } = partialOps(file)
 /**
  * - `numbers`: the instances of a globally unique clone, or else only `None`.
  * - `most`: by role, how many nodes may have one of these started, and how many instances in all may be promoted.
- * - `isCounted`: `most` applies. It does not to a fence device, or to a resource that may start before a fencing (`requires`).
+ * - `isCounted`: `most` applies. It does not to a fence device, to a resource that may start before a fencing (`requires`), or to one
+ * that is found and stopped through its `container`.
  * - `recoverable`: the highest role that `no-quorum-policy` lets a partition without quorum recover.
  * - `ignoredFailures`: the operations with `on-fail=ignore`.
  * - `locations`, `tickets`, `unowned`, `opposites`: the constraints on the resource and on its parents.
- * (spec/cluster/gate/limits.mu:19)
+ * (spec/cluster/gate/limits.mu:20)
  */
 export type Limits = Rec & {
   readonly numbers: SortedSet<number | null>
@@ -114,26 +115,27 @@ const Limits$ = maker<Limits>(
   'opposites',
 )
 
-/** The limits of a configured primitive. (spec/cluster/gate/limits.mu:36) */
+/** The limits of a configured primitive. (spec/cluster/gate/limits.mu:37) */
 export function limitsOf(cib: Cib, name2: string): Limits {
   const family = lineage(
     cib,
     min(
-      new List<number>(indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '37:74').name === name2)),
-      '37:29',
+      new List<number>(indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '38:74').name === name2)),
+      '38:29',
     ),
   )
-  const entry = itemAt(cib.resources, max(family, '38:29'), '38:15')
-  const top = itemAt(cib.resources, min(family, '39:27'), '39:13')
-  const clone = metaAttributes(cib, setOf<number>([min(family, '40:37')]))
+  const entry = itemAt(cib.resources, max(family, '39:29'), '39:15')
+  const top = itemAt(cib.resources, min(family, '40:27'), '40:13')
+  const clone = metaAttributes(cib, setOf<number>([min(family, '41:37')]))
   const instances: number = top.sort === 'Clone' ? Math.max(0, scoreValue(clone, 'clone-max', size(cib.nodes))) : 1
   const isUnique = top.sort === 'Clone' && isGloballyUnique(cib, top, clone)
   const isPromotable = top.sort === 'Clone' && boolValue(clone, 'promotable', false)
-  const requires = textValue(merge(clone, metaAttributes(cib, family)), 'requires', '')
+  const meta = merge(clone, metaAttributes(cib, family))
+  const requires = textValue(meta, 'requires', '')
   const fencing = isFencingEnabled(cib)
   return Limits$({
     numbers: isUnique
-      ? setOf<number | null>(range(0, int(instances - 1, '47:56'), '47:50').items.map(i => i))
+      ? setOf<number | null>(range(0, int(instances - 1, '49:56'), '49:50').items.map(i => i))
       : setOf<number | null>([null]),
     most: mapOf<number, number>(
       [
@@ -144,7 +146,9 @@ export function limitsOf(cib: Cib, name2: string): Limits {
         ],
       ],
     ),
-    isCounted: entry.class !== 'stonith' && !(fencing && among<string>(requires, 'quorum', 'nothing')),
+    isCounted: entry.class !== 'stonith' &&
+      !has(meta, '#container') &&
+      !(fencing && among<string>(requires, 'quorum', 'nothing')),
     fencing,
     fencesAfterStop: fencing && subset(onFailValues(cib, entry, 'stop'), setOf<string>(['', 'fence'])),
     needsQuorum: requires !== 'nothing' && quorumPolicyOf(cib) !== 'ignore',
@@ -162,40 +166,40 @@ export function limitsOf(cib: Cib, name2: string): Limits {
   })
 }
 
-/** spec/cluster/gate/limits.mu:71 */
+/** spec/cluster/gate/limits.mu:75 */
 export function isFencingEnabled(cib: Cib): boolean {
   const options = merged(cib.settings, emptyContext)
   return boolValue(options, 'fencing-enabled', boolValue(options, 'stonith-enabled', true))
 }
 
-/** spec/cluster/gate/limits.mu:76 */
+/** spec/cluster/gate/limits.mu:80 */
 export function quorumPolicyOf(cib: Cib): string {
   return textValue(merged(cib.settings, emptyContext), 'no-quorum-policy', 'stop')
 }
 
-/** spec/cluster/gate/limits.mu:77 */
+/** spec/cluster/gate/limits.mu:81 */
 export function recoverableRole(cib: Cib): number {
   return get(mapOf<string, number>([['freeze', promoted], ['demote', started]]), quorumPolicyOf(cib)) ?? stopped
 }
 
-/** spec/cluster/gate/limits.mu:79 */
+/** spec/cluster/gate/limits.mu:83 */
 export function contextOf(entry: ResourceEntry): About {
   return alter(emptyContext, { class: entry.class, provider: entry.provider, type: entry.type })
 }
 
-/** The meta-attributes of the innermost of these nested resources. (spec/cluster/gate/limits.mu:83) */
+/** The meta-attributes of the innermost of these nested resources. (spec/cluster/gate/limits.mu:87) */
 export function metaAttributes(cib: Cib, family: SortedSet<number>): SortedMap<string, Value> {
-  const context = contextOf(itemAt(cib.resources, max(family, '84:41'), '84:27'))
+  const context = contextOf(itemAt(cib.resources, max(family, '88:41'), '88:27'))
   let all: SortedMap<string, Value> = merged(cib.resourceDefaults, context)
   for (const e of family.items) {
-    all = merge(all, merged(itemAt(cib.resources, e, '86:41').meta, context))
+    all = merge(all, merged(itemAt(cib.resources, e, '90:41').meta, context))
   }
   return all
 }
 
 /**
  * The values of `on-fail` among the operations of one name. An empty text stands for the default.
- * (spec/cluster/gate/limits.mu:91)
+ * (spec/cluster/gate/limits.mu:95)
  */
 export function onFailValues(cib: Cib, entry: ResourceEntry, task: string): SortedSet<string> {
   const context = alter(contextOf(entry), { operation: task })
@@ -208,7 +212,7 @@ export function onFailValues(cib: Cib, entry: ResourceEntry, task: string): Sort
   return size(own) === 0 || task === 'monitor' ? union(own, setOf<string>([usual])) : own
 }
 
-/** spec/cluster/gate/limits.mu:102 */
+/** spec/cluster/gate/limits.mu:106 */
 export function locationsOn(cib: Cib, family: SortedSet<number>): List<Location> {
   let all: List<Location> = List.of<Location>()
   for (const constraint of cib.constraints.items) {
@@ -230,7 +234,7 @@ export function locationsOn(cib: Cib, family: SortedSet<number>): List<Location>
 
 /**
  * The score that a location gives a node in every role, if it applies there.
- * (spec/cluster/gate/limits.mu:111)
+ * (spec/cluster/gate/limits.mu:115)
  */
 export function scoreOn(l: Location, node: NodeEntry): number | null {
   const attributes = attributesOf(node)
@@ -239,25 +243,25 @@ export function scoreOn(l: Location, node: NodeEntry): number | null {
   }
   const name2 = l.attribute
   if (name2 === null) return l.score
-  return has(attributes, name2) ? valueAt(attributes, name2, '116:46').score : null
+  return has(attributes, name2) ? valueAt(attributes, name2, '120:46').score : null
 }
 
 /**
  * Whether `resource-discovery=exclusive` confines the resource to other nodes.
- * (spec/cluster/gate/limits.mu:121)
+ * (spec/cluster/gate/limits.mu:125)
  */
 export function isConfinedElsewhere(limits: Limits, node: NodeEntry): boolean {
   const exclusive = new List<Location>(limits.locations.items.filter(l => l.discovery === 'exclusive'))
   return size(exclusive) !== 0 && exclusive.items.every(l2 => scoreOn(l2, node) === null)
 }
 
-/** spec/cluster/gate/limits.mu:126 */
+/** spec/cluster/gate/limits.mu:130 */
 export function isBannedFrom(limits: Limits, node: NodeEntry): boolean {
   return isConfinedElsewhere(limits, node) ||
     limits.locations.items.some(l => (scoreOn(l, node) ?? 0) <= negate(infinity))
 }
 
-/** spec/cluster/gate/limits.mu:129 */
+/** spec/cluster/gate/limits.mu:133 */
 export function isProbedOn(limits: Limits, node: NodeEntry): boolean {
   return limits.probes &&
     !isConfinedElsewhere(limits, node) &&

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'da1b6a4e4744817508e90a02f2396216aa239099b4712f12a9841fa11ba64a3c',
+  hash: 'de6b77054f42468d0db9abeccdff99ef49548ebb81bf190a84e7ff03a3c76894',
   config: settings.fields,
   phases: [],
   state: rules.state,

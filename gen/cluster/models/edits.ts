@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '62ac333fe678f15bfc09fa3341bd538b3f09f91bc8e2e2e246dda09a3c0439ad',
+  hash: '16d182352a7d2d6e84687e563f7dcfc107104c8ed54b1be6c8a0af9fad0df61c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '8e4c8ff48871a6e44898c3834a50911a7e3c92d294835ab50c08b0068d4cc34b',
+  hash: '90069ef6d423a3794ceae6cb08b71b176676ceaf029ee9b5b6fa31df60e2b965',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'c8d1bf5ee94852ba3085ce32f8ee26a78ada787a348dec83b200c356c765fdd3',
+  hash: 'd573c3e06325f8f17c67b7bacdd8831ffeaca77ffe3be82068784ef28b7bc8a7',
   config: settings.fields,
   phases: [],
   state: rules.state,

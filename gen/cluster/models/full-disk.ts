@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '7a742b3b81a56c2d28e1ccf3a5b4a9f4f635d1656ebbe9d3b255a5a703abdfba',
+  hash: '9c7e4e6c4811db83d8903cfd8eaa7eaf10188f6b40cb899026514944fc3d93c2',
   config: settings.fields,
   phases: [],
   state: rules.state,

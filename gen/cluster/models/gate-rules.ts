@@ -60,7 +60,7 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/gate-rules.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/gate-rules.mu:214 */
+/** spec/cluster/models/gate-rules.mu:220 */
 export type AskGate = Rec & { readonly kind: 'AskGate' }
 
 export const AskGateShape: RecordShape = { kind: 'record', name: 'AskGate', tag: true, fields: [] }
@@ -437,6 +437,10 @@ export function wrongExamples(): SortedSet<string> {
         ),
       ],
       [
+        'a resource in a container',
+        verdict(thirdUnprobed(probed(withResourceOption(sized(3), '#container', numeric(0)))), 1, 'start') === null,
+      ],
+      [
         'a failed probe',
         differ(
           verdict(ran(plain, 2, 'monitor', 1), 1, 'start'),
@@ -516,7 +520,7 @@ function react(name: string): Reaction<GateExaminerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate-rules.mu:220 */
+/** spec/cluster/models/gate-rules.mu:226 */
 function onAskGate(x: GateExaminerWork): void {
   const { state } = x
   state.wrong = x.wrote(0, wrongExamples())
@@ -529,7 +533,7 @@ const settings: Settings<GateExaminerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 220, column: 16, text: 'wrong := Some(wrongExamples())', field: 'wrong' },
+  /* 0 */ { kind: 'assign', file, line: 226, column: 16, text: 'wrong := Some(wrongExamples())', field: 'wrong' },
 ]
 
 const rules: Rules<GateExaminerConfig, GateExaminerState> = {
@@ -541,7 +545,7 @@ const rules: Rules<GateExaminerConfig, GateExaminerState> = {
   draft: (before, write) => produce<GateExaminerState, Open<GateExaminerState>>(before, write),
 }
 
-/** spec/cluster/models/gate-rules.mu:216 */
+/** spec/cluster/models/gate-rules.mu:222 */
 export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   hears: AskGate,
   emits: never,
@@ -550,7 +554,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '1f75804a2e0fd5a2e1c87521aec6d0bfbd6fecc4376ce643329b76b672d5358d',
+  hash: 'd59826686eb7c36c6ffa43b9049e84ab1be5cf8f121867529dd96a5540c86cac',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'b73903d9a25a45b81944c6935d0137e558cb35e59f7fdcad1551f431e3c9d777',
+  hash: 'c826997b8445686f16c98553796dcf2b65438d16c62bdaffc0a704039c7772c9',
   config: settings.fields,
   phases: [],
   state: rules.state,

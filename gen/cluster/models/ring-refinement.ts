@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '126d5dc894a5ebc8a5602cf53fe9f785874dc1f5433d94a6b956b84a538d4af8',
+  hash: '4587021cf7f381d042e2ca89ad45f6367657a32c2a657d6ba4947809f55023cc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -391,7 +391,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '14fb27fc01fac24c9334aba9e7238dc2d610b5ea361c47e2d39090dd3384910e',
+  hash: 'efcf45d825deb6ff7c801a70972182bd691da3267d5840c2431590f8237b121c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -145,7 +145,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '055ef5e78503130808077cec69372f48b1ce78b268908b2ba351f38ee21a39fe',
+  hash: '2627c961c3efeb6df2b47f723812f26326b4f8f5bf95f206cdbd861dfc8fb4f1',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '32173f2dbacd48fec1aefe55c564205602300be253b718c6d23864dc45ddd51b',
+  hash: '46a9e9dafad117c219f9802a1c2330e3fb7c1b9164167ceea243a119711c69a0',
   config: settings.fields,
   phases: [],
   state: rules.state,

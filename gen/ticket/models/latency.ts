@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '2895b62bae96d9a13b861ac770a60a6c4288526ad2243dbb1e9ed6a8e8476588',
+  hash: '758b79b90ba89cac0fcad4a73f102825bb1b7317edd60f99a7eed10fb24453b5',
   config: settings.fields,
   phases: [],
   state: rules.state,

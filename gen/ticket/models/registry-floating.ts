@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '49eab2e15e6625e59944873b39921145d65e989500a65436521d3fcfb13b20ae',
+  hash: 'fda8c69fb13fcab20f99bcf94f76171f73db3607ef68e15c59763c690b8954b4',
   config: settings.fields,
   phases: [],
   state: rules.state,

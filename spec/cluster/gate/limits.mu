@@ -12,7 +12,8 @@ use cluster/ticket-loss: dependencies
 
 /// - `numbers`: the instances of a globally unique clone, or else only `None`.
 /// - `most`: by role, how many nodes may have one of these started, and how many instances in all may be promoted.
-/// - `isCounted`: `most` applies. It does not to a fence device, or to a resource that may start before a fencing (`requires`).
+/// - `isCounted`: `most` applies. It does not to a fence device, to a resource that may start before a fencing (`requires`), or to one
+///   that is found and stopped through its `container`.
 /// - `recoverable`: the highest role that `no-quorum-policy` lets a partition without quorum recover.
 /// - `ignoredFailures`: the operations with `on-fail=ignore`.
 /// - `locations`, `tickets`, `unowned`, `opposites`: the constraints on the resource and on its parents.
@@ -41,7 +42,8 @@ fn limitsOf(cib: Cib, name: text): Limits {
   let instances = if top.variant == Clone then max(0, scoreValue(clone, "clone-max", size(cib.nodes))) else 1
   let isUnique = top.variant == Clone and isGloballyUnique(cib, top, clone)
   let isPromotable = top.variant == Clone and boolValue(clone, "promotable", false)
-  let requires = textValue(clone + metaAttributes(cib, family), "requires", "")
+  let meta = clone + metaAttributes(cib, family)
+  let requires = textValue(meta, "requires", "")
   let fencing = isFencingEnabled(cib)
   return Limits(
     numbers: if isUnique then { Some(i) for i in [0 .. instances - 1] } else { None },
@@ -50,7 +52,9 @@ fn limitsOf(cib: Cib, name: text): Limits {
       promoted: if isPromotable then max(0, scoreValue(clone, "promoted-max", scoreValue(clone, "master-max", 1)))
       else 0
     },
-    isCounted: entry.class != "stonith" and not (fencing and requires in { "quorum", "nothing" }),
+    isCounted: entry.class != "stonith"
+      and "#container" not in meta
+      and not (fencing and requires in { "quorum", "nothing" }),
     fencing: fencing,
     fencesAfterStop: fencing and onFailValues(cib, entry, "stop") subset { "", "fence" },
     needsQuorum: requires != "nothing" and quorumPolicyOf(cib) != "ignore",

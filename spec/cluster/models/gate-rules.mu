@@ -182,6 +182,12 @@ fn wrongExamples(): set<text> {
       MayBeActiveOn({ 3 }),
       verdict(thirdUnprobed(probed(located(0, "never"))), 1, "start")
     ),
+    "a resource in a container": verdict(
+      thirdUnprobed(probed(withResourceOption(sized(3), "#container", numeric(0)))),
+      1,
+      "start"
+    )
+      == None,
     "a failed probe": differ(
       verdict(ran(plain, 2, "monitor", Some(1)), 1, "start"),
       MayBeActiveOn({ 2 }),

@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '3dfc9d1964429d36b350476edcf70529bc83cae77f0b8200a0bb87b9175d0caf',
+  hash: '94052b7738fb539b70feb184f3ec2d3396b4726c3ea044dd568ab8cb09e2bed4',
   config: settings.fields,
   phases: [],
   state: rules.state,
