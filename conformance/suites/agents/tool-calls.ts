@@ -220,7 +220,7 @@ attrd_updater -n cores -Q
 crm_attribute -N op2 -n standby
 crm_attribute -N op2 -n absent
 crm_attribute -N op2 -n rack -v 1
-crm_node -N 2
+crm_node -n
 crm_node -i
 crm_node -q
 crm_node -l
@@ -248,8 +248,13 @@ export const changedIn3: readonly string[] = [
 
 /** Removes the differences in spacing and wording between the two versions. */
 export function withoutStyleOf3(output: string): string {
-  return output
-    .replace(/ +$| (?= name=)|(?<=version=")[\d.]+/gm, '')
-    .replace(/\((?:OK|Not running|Promoted)\)/g, text => text.toLowerCase())
-    .replaceAll('Error occurred', 'error')
+  return (
+    output
+      .replace(/ +$| (?= name=)|(?<=version=")[\d.]+/gm, '')
+      .replace(/\((?:OK|Not running|Promoted)\)/g, text => text.toLowerCase())
+      .replace(/(<(?:resource|group|clone) .*) maintenance="false"/g, '$1')
+      // Version 3.0.0 prints the id 0 beside a name.
+      .replace(/ nodeid="\d+"(?= uname)/, '')
+      .replaceAll('Error occurred', 'error')
+  )
 }

@@ -63,7 +63,7 @@ async function differencesOf(given: Element, withCrmsh: boolean): Promise<string
     ...differenceOf(given, applied(given, readObjects(masked), 'file').root, 'shown'),
     ...schemaErrors(rebuilt).map(one => `rebuilt: ${one.message}`),
     ...unequal('rebuilt', root, rebuilt),
-    ...(withCrmsh ? unequal('crmsh', asCrmsh(root), asCrmsh(await loadedByCrmsh(empty, clear))) : []),
+    ...(withCrmsh ? unequal('crmsh', asCrmsh(root), asCrmsh(await loadedByCrmsh(withObjects(root, []), clear))) : []),
   ]
 }
 

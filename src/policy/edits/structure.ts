@@ -33,7 +33,7 @@ export function inGroup(root: Element, id: string, members: readonly string[]): 
   const objects = byKey(objectsOf(root))
   const old = objects.get(id)?.element ?? element('group', { id })
   if (old.name !== 'group') throw new WrongRequest(`${id} exists already, and is not a group`)
-  const children = [...old.children, ...[...new Set(members)].map(one => element('member', { id: one }))]
+  const children = [...old.children, ...[...new Set(members)].map(one => element('crmsh-ref', { id: one }))]
   return withObjects(root, [...objects.set(id, { section: 'resources', element: { ...old, children } }).values()])
 }
 
@@ -76,7 +76,7 @@ function without(root: Element, gone: Set<string | undefined>): Element {
 
 /** A level that has lost a device is removed as a whole: its other devices alone would not fence the node. */
 function pruned(one: Element, gone: ReadonlySet<string | undefined>): Element | undefined {
-  const isListed = ({ name }: Element): boolean => /^(?:member|resource_ref|obj_ref|resource_set)$/.test(name)
+  const isListed = ({ name }: Element): boolean => /^(?:crmsh-ref|resource_ref|obj_ref|resource_set)$/.test(name)
   const keys = isListed(one) ? ['id'] : [...operands, 'reference', 'devices']
   if (keys.some(key => one.attributes[key]?.split(',').some(id => gone.has(id)))) return undefined
   const children = one.children.flatMap(child => pruned(child, gone) ?? [])

@@ -108,7 +108,10 @@ const listNames = {
 function counted(
   lines: readonly string[],
   noun: keyof typeof listNames,
-  items: readonly Tag[] = lines.map(text => ({ ...tag('item'), text })),
+  items: readonly Tag[] = lines.map(text => ({
+    ...tag('item', noun === 'fence device' ? { name: 'device' } : {}),
+    text,
+  })),
 ): Formatted {
   const text = [...lines, `${lines.length} ${noun}${lines.length === 1 ? '' : 's'} found\n`].join('\n')
   return { text, xml: [tag('list', { name: listNames[noun], count: lines.length }, items)] }

@@ -12,7 +12,7 @@ export function targetsIn(objects: readonly CibObject[]): Targets {
 }
 
 /** The id of these elements names another object. */
-export const references: readonly string[] = ['member', 'resource_ref', 'obj_ref', 'role']
+export const references: readonly string[] = ['crmsh-ref', 'resource_ref', 'obj_ref', 'role']
 const containers = /^(?:instance_attributes|meta_attributes|utilization|operations)$/
 const defaults: ReadonlySet<string> = new Set([
   ...['rule boolean-op=and', 'resource_set sequential=true', 'resource_set require-all=true'],

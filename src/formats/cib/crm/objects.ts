@@ -3,7 +3,7 @@
 import { element, isElement, updating } from '../verbatim.ts'
 import { childrenOf, type Element, within } from '../xml.ts'
 
-/** A child of a section, a member of a group or clone, or the whole fencing topology. A `<member>` stands in for each of its members. */
+/** A child of a section, a member of a group or clone, or the whole fencing topology. A `<crmsh-ref>` stands in for each of its members. */
 export interface CibObject {
   readonly section: string
   readonly element: Element
@@ -51,13 +51,13 @@ export function objectsIn(section: Element): CibObject[] {
 function flattened(parent: Element): Element[] {
   const isMember = ({ name }: Element): boolean => name === 'primitive' || name === 'group'
   const children = parent.children.map(one =>
-    isMember(one) ? { ...one, name: 'member', attributes: { id: one.attributes.id ?? '' }, children: [] } : one,
+    isMember(one) ? { ...one, name: 'crmsh-ref', attributes: { id: one.attributes.id ?? '' }, children: [] } : one,
   )
   return [...parent.children.filter(isMember).flatMap(flattened), { ...parent, children }]
 }
 
 export function memberIdsOf(parent: Element): string[] {
-  return childrenOf(parent, 'member').map(one => one.attributes.id ?? '')
+  return childrenOf(parent, 'crmsh-ref').map(one => one.attributes.id ?? '')
 }
 
 /** Replaces all objects of a CIB. Those that it has already keep their order, which breaks the scheduler's ties. */
@@ -67,7 +67,7 @@ export function withObjects(root: Element, objects: readonly CibObject[]): Eleme
   const nested = (parent: Element): Element => ({
     ...parent,
     children: parent.children.map(one =>
-      one.name === 'member' ? nested((all.get(one.attributes.id ?? '') as CibObject).element) : one,
+      one.name === 'crmsh-ref' ? nested((all.get(one.attributes.id ?? '') as CibObject).element) : one,
     ),
   })
   function filled(old: Element): Element {

@@ -19,16 +19,9 @@ export function statementsFor(given: readonly CibObject[], secrets: Secrets): Ma
   const objects = byKey(secrets === 'shown' ? given : given.map(one => ({ ...one, element: withMasks(one.element) })))
   const targets = targetsIn(given)
   const statements = new Map<string, readonly string[]>()
-  /** The XML of a group or clone contains its members, which then have no statement of their own. */
-  function whole(one: Element): Element {
-    const { id = '' } = one.attributes
-    if (one.name !== 'member') return { ...one, children: one.children.map(whole) }
-    statements.delete(id)
-    return whole((objects.get(id) as CibObject).element)
-  }
   for (const [key, one] of objects) {
     const lines = linesOf({ ...one, element: essenceOf(one.element, targets) })
-    statements.set(key, expresses(lines, one.element, targets) ? lines : xmlLines(one.section, whole(one.element)))
+    statements.set(key, expresses(lines, one.element, targets) ? lines : xmlLines(one.section, one.element))
   }
   return statements
 }

@@ -11,7 +11,10 @@ export function linesOf({ section, element: one }: CibObject): readonly string[]
   const description = pairs(one, 'description')
   switch (one.name) {
     case 'node':
-      return [line('node', id && `${id}:`, joined(uname, type), description), ...sets(one, 'attributes')]
+      return [
+        line('node', /^[\w-]+$/.test(id ?? '') ? `${id}:` : identity(one), joined(uname, type), description),
+        ...sets(one, 'attributes'),
+      ]
     case 'primitive':
     case 'template': {
       const agent = template === undefined ? joined(one.attributes.class, provider, type) : `@${template}`
