@@ -201,6 +201,22 @@ export const mostPendingUpdates: number = 10000
 /** The limit on attributes per node. */
 export const mostAttributes: number = 1000
 
+/** The scheduler never sees these values, so they are not dampened. (spec/cluster/attributes.mu:40) */
+export function withOfflineUpdates(
+  table: SortedMap<NodeId, SortedMap<string, NodeAttribute>>,
+  updates: List<AttributeUpdate>,
+): SortedMap<NodeId, SortedMap<string, NodeAttribute>> {
+  return withUpdates(
+    merge(
+      mapOf<NodeId, SortedMap<string, NodeAttribute>>(
+        setOf<NodeId>(updates.items.map(u => u.node)).items.map(n => [n, emptyMap<string, NodeAttribute>()] as const),
+      ),
+      table,
+    ),
+    new List<AttributeUpdate>(updates.items.map(u2 => alter(u2, { dampen: null }))),
+  )
+}
+
 export type AttributesPhase = 'Suspended' | 'Collecting' | 'Sharing'
 
 export interface AttributesConfig {}
@@ -293,12 +309,12 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/attributes.mu:69 */
+/** spec/cluster/attributes.mu:76 */
 function onTransitional(x: AttributesWork): void {
   x.become(31, 'Suspended')
 }
 
-/** spec/cluster/attributes.mu:70 */
+/** spec/cluster/attributes.mu:77 */
 function onRegular(x: AttributesWork, { ring, members }: Regular): void {
   const { self, state } = x
   x.become(32, 'Suspended')
@@ -311,7 +327,7 @@ function onRegular(x: AttributesWork, { ring, members }: Regular): void {
     38,
     merge(state.lastShared, mapOf<NodeId, number>(members.items.map(n => [n, ring.seq] as const))),
   )
-  if (x.asked(39, valueAt(state.incarnations, self, '80:8') === 0 && size(members) > 1)) {
+  if (x.asked(39, valueAt(state.incarnations, self, '87:8') === 0 && size(members) > 1)) {
     state.incarnations = x.wrote(40, put(state.incarnations, self, ring.seq))
   }
 }
@@ -319,13 +335,13 @@ function onRegular(x: AttributesWork, { ring, members }: Regular): void {
 /**
  * This machine is below the controller in the stack, so each member sends its snapshot and its undelivered updates before its
  * status report. The first transition of the ring therefore sees every value that an agent has set before its result.
- * (spec/cluster/attributes.mu:85)
+ * (spec/cluster/attributes.mu:92)
  */
 function onSynchronized(x: AttributesWork): void {
   const { self, state } = x
   const snapshot = AttributeSnapshot$({
-    since: valueAt(state.incarnations, self, '86:45'),
-    attributes: valueAt(state.table, self, '86:77'),
+    since: valueAt(state.incarnations, self, '93:45'),
+    attributes: valueAt(state.table, self, '93:77'),
     fenced: state.lastFenced,
   })
   x.emit(Announce$({
@@ -338,7 +354,7 @@ function onSynchronized(x: AttributesWork): void {
   }
 }
 
-/** spec/cluster/attributes.mu:114 */
+/** spec/cluster/attributes.mu:121 */
 function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): void {
   const { state } = x
   matched: {
@@ -385,7 +401,7 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
   }
 }
 
-/** spec/cluster/attributes.mu:130 */
+/** spec/cluster/attributes.mu:137 */
 function onObey(x: AttributesWork, { order }: Obey): void {
   const { state } = x
   if (!x.asked(50, order.kind === 'ConfirmFenced')) return x.refuse(50) // the input does not report a fenced node
@@ -396,7 +412,7 @@ function onObey(x: AttributesWork, { order }: Obey): void {
   } else {}
 }
 
-/** spec/cluster/attributes.mu:146 */
+/** spec/cluster/attributes.mu:153 */
 function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
   const { state } = x
   const known = get(visible(x), update.node)
@@ -410,14 +426,14 @@ function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): 
   if (!x.asked(52, result === 'Updated')) return x.refuse(52) // the update is refused
   state.updates = x.wrote(
     53,
-    put(state.updates, id, PendingUpdate$({ update, since: valueAt(state.incarnations, update.node, '155:57') })),
+    put(state.updates, id, PendingUpdate$({ update, since: valueAt(state.incarnations, update.node, '162:57') })),
   )
   if (x.asked(54, state.phase !== 'Suspended')) {
-    submit(x, id, valueAt(state.updates, id, '156:40'))
+    submit(x, id, valueAt(state.updates, id, '163:40'))
   }
 }
 
-/** spec/cluster/attributes.mu:162 */
+/** spec/cluster/attributes.mu:169 */
 function onUpdateOfflineAttribute(x: AttributesWork, { id, update }: UpdateOfflineAttribute): void {
   const { state } = x
   const known = get(state.ofOffline, update.node) ?? emptyMap<string, NodeAttribute>()
@@ -428,15 +444,15 @@ function onUpdateOfflineAttribute(x: AttributesWork, { id, update }: UpdateOffli
   if (!x.asked(55, result === 'Updated')) return x.refuse(55) // the update is refused
   state.updates = x.wrote(56, put(state.updates, id, PendingUpdate$({ update, since: whileOffline })))
   if (x.asked(57, state.phase !== 'Suspended')) {
-    submit(x, id, valueAt(state.updates, id, '171:40'))
+    submit(x, id, valueAt(state.updates, id, '178:40'))
   }
 }
 
-/** spec/cluster/attributes.mu:218 */
+/** spec/cluster/attributes.mu:225 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
   // only the member with the lowest id sends this, once all snapshots have arrived
-  if (!x.asked(58, state.phase === 'Sharing' && self === min(state.holders, '219:39'))) return x.refuse(58)
+  if (!x.asked(58, state.phase === 'Sharing' && self === min(state.holders, '226:39'))) return x.refuse(58)
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributeFlush$({ kind: 'AttributeFlush', ring: state.attributeRing, name: name2 }),
@@ -445,7 +461,7 @@ function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
 
 /**
  * Builds the table from the members' snapshots. Attributes that date from before their node was fenced are dropped.
- * (spec/cluster/attributes.mu:93)
+ * (spec/cluster/attributes.mu:100)
  */
 function mergeOfAttributes(x: AttributesWork): void {
   const { self, state } = x
@@ -487,7 +503,7 @@ function mergeOfAttributes(x: AttributesWork): void {
 
 /**
  * Clears the attributes of a fenced member. For an absent node, it records the fencing so that `merge` drops them on its return.
- * (spec/cluster/attributes.mu:135)
+ * (spec/cluster/attributes.mu:142)
  */
 function noteFenced(x: AttributesWork, node: NodeId): void {
   const { state } = x
@@ -495,11 +511,11 @@ function noteFenced(x: AttributesWork, node: NodeId): void {
     state.table = x.wrote(11, put(state.table, node, emptyMap<string, NodeAttribute>()))
     publish(x)
   } else if (x.asked(12, has(keysOf(state.lastShared), node))) {
-    state.lastFenced = x.wrote(13, put(state.lastFenced, node, valueAt(state.lastShared, node, '140:27')))
+    state.lastFenced = x.wrote(13, put(state.lastFenced, node, valueAt(state.lastShared, node, '147:27')))
   }
 }
 
-/** spec/cluster/attributes.mu:174 */
+/** spec/cluster/attributes.mu:181 */
 function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   const { state } = x
   x.emit(Announce$({
@@ -508,7 +524,7 @@ function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   }))
 }
 
-/** spec/cluster/attributes.mu:178 */
+/** spec/cluster/attributes.mu:185 */
 function deliver(x: AttributesWork, one: DeliveredUpdate): void {
   const { self, state } = x
   const update = one.pending.update
@@ -518,34 +534,25 @@ function deliver(x: AttributesWork, one: DeliveredUpdate): void {
   if (x.asked(16, update.node === one.from || get(state.incarnations, update.node) === one.pending.since)) {
     apply(x, update)
   } else if (x.asked(17, one.pending.since === whileOffline && !has(state.holders, update.node))) {
-    state.ofOffline = x.wrote(
-      18,
-      withUpdates(
-        merge(
-          mapOf<NodeId, SortedMap<string, NodeAttribute>>([[update.node, emptyMap<string, NodeAttribute>()]]),
-          state.ofOffline,
-        ),
-        List.of<AttributeUpdate>(alter(update, { dampen: null })),
-      ),
-    )
+    state.ofOffline = x.wrote(18, withOfflineUpdates(state.ofOffline, List.of<AttributeUpdate>(update)))
   }
 }
 
 /**
  * As in Pacemaker, the first update of a name decides whether it is private, and all nodes share the name's dampening delay.
- * (spec/cluster/attributes.mu:190)
+ * (spec/cluster/attributes.mu:197)
  */
 function apply(x: AttributesWork, update: AttributeUpdate): void {
   const { state } = x
   if (!x.asked(19, has(keysOf(state.table), update.node))) return // the node has left
   const name2 = update.name
-  const present = get(valueAt(state.table, update.node, '193:23'), name2)
+  const present = get(valueAt(state.table, update.node, '200:23'), name2)
   // other nodes have filled the table meanwhile
-  if (!x.asked(20, present !== null || size(valueAt(state.table, update.node, '194:34')) < mostAttributes)) return
+  if (!x.asked(20, present !== null || size(valueAt(state.table, update.node, '201:34')) < mostAttributes)) return
   const blank = NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
   const like = first(
     new List<NodeAttribute>(
-      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '196:23')),
+      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '203:23')),
     ),
   ) ??
     blank
@@ -553,7 +560,7 @@ function apply(x: AttributesWork, update: AttributeUpdate): void {
   attribute = alter(attribute, { current: assigned(attribute.current, update.assignment) })
   const delay2 = update.dampen ?? like.dampen
   const key = update.node
-  state.table = x.wrote(21, put(state.table, key, put(valueAt(state.table, key, '200:5'), name2, attribute)))
+  state.table = x.wrote(21, put(state.table, key, put(valueAt(state.table, key, '207:5'), name2, attribute)))
   for (const [n, attributes] of pairs(state.table)) {
     if (x.asked(22, has(keysOf(attributes), name2))) {
       state.table = x.wrote(
@@ -562,9 +569,9 @@ function apply(x: AttributesWork, update: AttributeUpdate): void {
           state.table,
           n,
           put(
-            valueAt(state.table, n, '202:37'),
+            valueAt(state.table, n, '209:37'),
             name2,
-            alter(valueAt(valueAt(state.table, n, '202:37'), name2, '202:37'), { dampen: delay2 }),
+            alter(valueAt(valueAt(state.table, n, '209:37'), name2, '209:37'), { dampen: delay2 }),
           ),
         ),
       )
@@ -573,26 +580,26 @@ function apply(x: AttributesWork, update: AttributeUpdate): void {
   if (x.asked(24, delay2 === 0 || attribute.private)) {
     flush(x, name2)
   } else {
-    dampen(x, name2, valueAt(valueAt(state.table, update.node, '207:20'), name2, '207:20'))
+    dampen(x, name2, valueAt(valueAt(state.table, update.node, '214:20'), name2, '214:20'))
   }
 }
 
 /**
  * Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written.
- * (spec/cluster/attributes.mu:214)
+ * (spec/cluster/attributes.mu:221)
  */
 function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
   const { state } = x
   // nothing is to be written
   if (!x.asked(25, !attribute.private && !same(attribute.current, attribute.written))) return
   if (x.asked(26, !has(state.armed, dampening(name2)))) {
-    x.arm(dampening(name2), delay(attribute.dampen, '216:37'))
+    x.arm(dampening(name2), delay(attribute.dampen, '223:37'))
   }
 }
 
 /**
  * Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
- * (spec/cluster/attributes.mu:225)
+ * (spec/cluster/attributes.mu:232)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -614,9 +621,9 @@ function flush(x: AttributesWork, name2: string): void {
               state.table,
               n,
               put(
-                valueAt(state.table, n, '230:40'),
+                valueAt(state.table, n, '237:40'),
                 name2,
-                alter(valueAt(valueAt(state.table, n, '230:40'), name2, '230:40'), { written: a.current }),
+                alter(valueAt(valueAt(state.table, n, '237:40'), name2, '237:40'), { written: a.current }),
               ),
             ),
           )
@@ -632,7 +639,7 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** Passes the written values to the controller. (spec/cluster/attributes.mu:238) */
+/** Passes the written values to the controller. (spec/cluster/attributes.mu:245) */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
@@ -641,7 +648,7 @@ function publish(x: AttributesWork): void {
 
 /**
  * The table as queries on this node see it: with its own undelivered updates.
- * (spec/cluster/attributes.mu:160)
+ * (spec/cluster/attributes.mu:167)
  */
 function visible({ state }: AttributesReading): SortedMap<NodeId, SortedMap<string, NodeAttribute>> {
   return withUpdates(state.table, new List<AttributeUpdate>(state.updates.values.map(p => p.update)))
@@ -654,65 +661,65 @@ const settings: Settings<AttributesConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 94, column: 5, text: 'become Sharing', field: 'phase' },
-  /* 1 */ { kind: 'assign', file, line: 96, column: 32, text: 'lastFenced[n] := max(seq, get(lastFenced, n) ?? 0)', field: 'lastFenced' },
-  /* 2 */ { kind: 'assign', file, line: 99, column: 5, text: 'table := { n: if n in void then {} else s.attributes for n, s in snapshots }', field: 'table' },
-  /* 3 */ { kind: 'assign', file, line: 100, column: 5, text: 'incarnations := { n: if n in void then attributeRing.seq else s.since for n, s in snapshots }', field: 'incarnations' },
-  /* 4 */ { kind: 'assign', file, line: 101, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
-  /* 5 */ { kind: 'assign', file, line: 102, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 6 */ { kind: 'if', file, line: 107, column: 8, text: 'self in void' },
-  /* 7 */ { kind: 'assign', file, line: 107, column: 23, text: 'updates := {}', field: 'updates' },
-  /* 8 */ { kind: 'if', file, line: 109, column: 10, text: 'one.from not in void' },
-  /* 9 */ { kind: 'assign', file, line: 111, column: 5, text: 'early := []', field: 'early' },
-  /* 10 */ { kind: 'if', file, line: 136, column: 8, text: 'node in holders and phase == Sharing' },
-  /* 11 */ { kind: 'assign', file, line: 137, column: 7, text: 'table[node] := {}', field: 'table' },
-  /* 12 */ { kind: 'if', file, line: 139, column: 15, text: 'node in keys(lastShared)' },
-  /* 13 */ { kind: 'assign', file, line: 140, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
-  /* 14 */ { kind: 'if', file, line: 180, column: 8, text: 'one.from == self' },
-  /* 15 */ { kind: 'assign', file, line: 180, column: 27, text: 'updates := updates - { one.id }', field: 'updates' },
-  /* 16 */ { kind: 'if', file, line: 182, column: 8, text: 'update.node == one.from or get(incarnations, update.node) == Some(one.pending.since)' },
-  /* 17 */ { kind: 'if', file, line: 184, column: 15, text: 'one.pending.since == whileOffline and update.node not in holders' },
-  /* 18 */ { kind: 'assign', file, line: 185, column: 7, text: 'ofOffline := withUpdates({ update.node: {} } + ofOffline, [update with { dampen: None }])', field: 'ofOffline' },
-  /* 19 */ { kind: 'when', file, line: 191, column: 10, text: 'update.node in keys(table)', reason: 'the node has left' },
-  /* 20 */ { kind: 'when', file, line: 194, column: 10, text: 'present != None or size(table[update.node]) < mostAttributes', reason: 'other nodes have filled the table meanwhile' },
-  /* 21 */ { kind: 'assign', file, line: 200, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
-  /* 22 */ { kind: 'if', file, line: 202, column: 10, text: 'name in keys(attributes)' },
-  /* 23 */ { kind: 'assign', file, line: 202, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
-  /* 24 */ { kind: 'if', file, line: 204, column: 8, text: 'delay == 0s or attribute.private' },
-  /* 25 */ { kind: 'when', file, line: 215, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
-  /* 26 */ { kind: 'if', file, line: 216, column: 8, text: 'not armed(dampening(name))' },
-  /* 27 */ { kind: 'where', file, line: 229, column: 23, text: 'a.current == None' },
-  /* 28 */ { kind: 'assign', file, line: 229, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
-  /* 29 */ { kind: 'where', file, line: 230, column: 23, text: 'not a.private' },
-  /* 30 */ { kind: 'assign', file, line: 230, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
-  /* 31 */ { kind: 'assign', file, line: 69, column: 21, text: 'become Suspended', field: 'phase' },
-  /* 32 */ { kind: 'assign', file, line: 71, column: 5, text: 'become Suspended', field: 'phase' },
-  /* 33 */ { kind: 'assign', file, line: 72, column: 5, text: 'early := []', field: 'early' },
-  /* 34 */ { kind: 'assign', file, line: 73, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
-  /* 35 */ { kind: 'assign', file, line: 74, column: 5, text: 'holders := members', field: 'holders' },
-  /* 36 */ { kind: 'assign', file, line: 75, column: 5, text: 'ofOffline := ofOffline - members', field: 'ofOffline' },
-  /* 37 */ { kind: 'assign', file, line: 76, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 38 */ { kind: 'assign', file, line: 77, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
-  /* 39 */ { kind: 'if', file, line: 80, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
-  /* 40 */ { kind: 'assign', file, line: 80, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
-  /* 41 */ { kind: 'assign', file, line: 88, column: 5, text: 'become Collecting', field: 'phase' },
-  /* 42 */ { kind: 'where', file, line: 116, column: 42, text: 'ring == attributeRing' },
-  /* 43 */ { kind: 'assign', file, line: 117, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 44 */ { kind: 'if', file, line: 118, column: 12, text: 'holders subset keys(snapshots)' },
-  /* 45 */ { kind: 'where', file, line: 120, column: 51, text: 'ring == attributeRing' },
-  /* 46 */ { kind: 'if', file, line: 122, column: 12, text: 'snapshots == {}' },
-  /* 47 */ { kind: 'assign', file, line: 122, column: 52, text: 'early := append(early, one)', field: 'early' },
-  /* 48 */ { kind: 'where', file, line: 124, column: 40, text: 'ring == attributeRing' },
-  /* 49 */ { kind: 'where', file, line: 125, column: 35, text: 'done' },
-  /* 50 */ { kind: 'when', file, line: 131, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
-  /* 51 */ { kind: 'when', file, line: 131, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
-  /* 52 */ { kind: 'when', file, line: 154, column: 10, text: 'result == Updated', reason: 'the update is refused' },
-  /* 53 */ { kind: 'assign', file, line: 155, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: incarnations[update.node])', field: 'updates' },
-  /* 54 */ { kind: 'if', file, line: 156, column: 8, text: 'phase != Suspended' },
-  /* 55 */ { kind: 'when', file, line: 169, column: 10, text: 'result == Updated', reason: 'the update is refused' },
-  /* 56 */ { kind: 'assign', file, line: 170, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: whileOffline)', field: 'updates' },
-  /* 57 */ { kind: 'if', file, line: 171, column: 8, text: 'phase != Suspended' },
-  /* 58 */ { kind: 'when', file, line: 219, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
+  /* 0 */ { kind: 'assign', file, line: 101, column: 5, text: 'become Sharing', field: 'phase' },
+  /* 1 */ { kind: 'assign', file, line: 103, column: 32, text: 'lastFenced[n] := max(seq, get(lastFenced, n) ?? 0)', field: 'lastFenced' },
+  /* 2 */ { kind: 'assign', file, line: 106, column: 5, text: 'table := { n: if n in void then {} else s.attributes for n, s in snapshots }', field: 'table' },
+  /* 3 */ { kind: 'assign', file, line: 107, column: 5, text: 'incarnations := { n: if n in void then attributeRing.seq else s.since for n, s in snapshots }', field: 'incarnations' },
+  /* 4 */ { kind: 'assign', file, line: 108, column: 5, text: 'lastFenced := lastFenced - holders', field: 'lastFenced' },
+  /* 5 */ { kind: 'assign', file, line: 109, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 6 */ { kind: 'if', file, line: 114, column: 8, text: 'self in void' },
+  /* 7 */ { kind: 'assign', file, line: 114, column: 23, text: 'updates := {}', field: 'updates' },
+  /* 8 */ { kind: 'if', file, line: 116, column: 10, text: 'one.from not in void' },
+  /* 9 */ { kind: 'assign', file, line: 118, column: 5, text: 'early := []', field: 'early' },
+  /* 10 */ { kind: 'if', file, line: 143, column: 8, text: 'node in holders and phase == Sharing' },
+  /* 11 */ { kind: 'assign', file, line: 144, column: 7, text: 'table[node] := {}', field: 'table' },
+  /* 12 */ { kind: 'if', file, line: 146, column: 15, text: 'node in keys(lastShared)' },
+  /* 13 */ { kind: 'assign', file, line: 147, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
+  /* 14 */ { kind: 'if', file, line: 187, column: 8, text: 'one.from == self' },
+  /* 15 */ { kind: 'assign', file, line: 187, column: 27, text: 'updates := updates - { one.id }', field: 'updates' },
+  /* 16 */ { kind: 'if', file, line: 189, column: 8, text: 'update.node == one.from or get(incarnations, update.node) == Some(one.pending.since)' },
+  /* 17 */ { kind: 'if', file, line: 191, column: 15, text: 'one.pending.since == whileOffline and update.node not in holders' },
+  /* 18 */ { kind: 'assign', file, line: 192, column: 7, text: 'ofOffline := withOfflineUpdates(ofOffline, [update])', field: 'ofOffline' },
+  /* 19 */ { kind: 'when', file, line: 198, column: 10, text: 'update.node in keys(table)', reason: 'the node has left' },
+  /* 20 */ { kind: 'when', file, line: 201, column: 10, text: 'present != None or size(table[update.node]) < mostAttributes', reason: 'other nodes have filled the table meanwhile' },
+  /* 21 */ { kind: 'assign', file, line: 207, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
+  /* 22 */ { kind: 'if', file, line: 209, column: 10, text: 'name in keys(attributes)' },
+  /* 23 */ { kind: 'assign', file, line: 209, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
+  /* 24 */ { kind: 'if', file, line: 211, column: 8, text: 'delay == 0s or attribute.private' },
+  /* 25 */ { kind: 'when', file, line: 222, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
+  /* 26 */ { kind: 'if', file, line: 223, column: 8, text: 'not armed(dampening(name))' },
+  /* 27 */ { kind: 'where', file, line: 236, column: 23, text: 'a.current == None' },
+  /* 28 */ { kind: 'assign', file, line: 236, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 29 */ { kind: 'where', file, line: 237, column: 23, text: 'not a.private' },
+  /* 30 */ { kind: 'assign', file, line: 237, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 31 */ { kind: 'assign', file, line: 76, column: 21, text: 'become Suspended', field: 'phase' },
+  /* 32 */ { kind: 'assign', file, line: 78, column: 5, text: 'become Suspended', field: 'phase' },
+  /* 33 */ { kind: 'assign', file, line: 79, column: 5, text: 'early := []', field: 'early' },
+  /* 34 */ { kind: 'assign', file, line: 80, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
+  /* 35 */ { kind: 'assign', file, line: 81, column: 5, text: 'holders := members', field: 'holders' },
+  /* 36 */ { kind: 'assign', file, line: 82, column: 5, text: 'ofOffline := ofOffline - members', field: 'ofOffline' },
+  /* 37 */ { kind: 'assign', file, line: 83, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 38 */ { kind: 'assign', file, line: 84, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
+  /* 39 */ { kind: 'if', file, line: 87, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
+  /* 40 */ { kind: 'assign', file, line: 87, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
+  /* 41 */ { kind: 'assign', file, line: 95, column: 5, text: 'become Collecting', field: 'phase' },
+  /* 42 */ { kind: 'where', file, line: 123, column: 42, text: 'ring == attributeRing' },
+  /* 43 */ { kind: 'assign', file, line: 124, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 44 */ { kind: 'if', file, line: 125, column: 12, text: 'holders subset keys(snapshots)' },
+  /* 45 */ { kind: 'where', file, line: 127, column: 51, text: 'ring == attributeRing' },
+  /* 46 */ { kind: 'if', file, line: 129, column: 12, text: 'snapshots == {}' },
+  /* 47 */ { kind: 'assign', file, line: 129, column: 52, text: 'early := append(early, one)', field: 'early' },
+  /* 48 */ { kind: 'where', file, line: 131, column: 40, text: 'ring == attributeRing' },
+  /* 49 */ { kind: 'where', file, line: 132, column: 35, text: 'done' },
+  /* 50 */ { kind: 'when', file, line: 138, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
+  /* 51 */ { kind: 'when', file, line: 138, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
+  /* 52 */ { kind: 'when', file, line: 161, column: 10, text: 'result == Updated', reason: 'the update is refused' },
+  /* 53 */ { kind: 'assign', file, line: 162, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: incarnations[update.node])', field: 'updates' },
+  /* 54 */ { kind: 'if', file, line: 163, column: 8, text: 'phase != Suspended' },
+  /* 55 */ { kind: 'when', file, line: 176, column: 10, text: 'result == Updated', reason: 'the update is refused' },
+  /* 56 */ { kind: 'assign', file, line: 177, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: whileOffline)', field: 'updates' },
+  /* 57 */ { kind: 'if', file, line: 178, column: 8, text: 'phase != Suspended' },
+  /* 58 */ { kind: 'when', file, line: 226, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
 ]
 
 const rules: Rules<AttributesConfig, AttributesState> = {
@@ -741,7 +748,7 @@ const rules: Rules<AttributesConfig, AttributesState> = {
   draft: (before, write) => produce<AttributesState, Open<AttributesState>>(before, write),
 }
 
-/** spec/cluster/attributes.mu:39 */
+/** spec/cluster/attributes.mu:46 */
 export const Attributes: Machine<AttributesConfig, AttributesState, {
   hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute | UpdateOfflineAttribute,
   emits: Announce | AttributesAre | AttributeUpdated,
@@ -750,7 +757,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '9d1003a6f39928d0bafe94c5ea54a4c7349d1c634ce41852696ede73b6310a6a',
+  hash: 'cd05a6e3929363793083a4cc56513a6dad45250b46de25ba46db53ba27cecd2e',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

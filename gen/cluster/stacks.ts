@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'f4bd8229898ecf29116fd76f26204277b61a849656773274ff7e8175d4cab6db',
+  hash: 'a4ec5aeb04dfdca7917bdc76930b692cfe1198977686118efc661676fb14cff9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -36,6 +36,13 @@ const mostAttributes: int = 1_000
 type PendingUpdate = { update: AttributeUpdate, since: int }
 type DeliveredUpdate = { from: Node, id: int, pending: PendingUpdate }
 
+/// The scheduler never sees these values, so they are not dampened.
+fn withOfflineUpdates(
+  table: map<Node, map<text, NodeAttribute>>,
+  updates: list<AttributeUpdate>
+): map<Node, map<text, NodeAttribute>> =
+  withUpdates({ n: {} for n in { u.node for u in updates } } + table, [u with { dampen: None } for u in updates])
+
 machine Attributes {
   /// `Suspended`: this node has not sent its snapshot on the current ring. `Collecting`: it has, and those of others are outstanding.
   /// `Sharing`: all members have the same table.
@@ -182,7 +189,7 @@ machine Attributes {
     if update.node == one.from or get(incarnations, update.node) == Some(one.pending.since) {
       apply(update)
     } else if one.pending.since == whileOffline and update.node not in holders {
-      ofOffline := withUpdates({ update.node: {} } + ofOffline, [update with { dampen: None }])
+      ofOffline := withOfflineUpdates(ofOffline, [update])
     }
   }
 

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '130687a0f21078da42b768c255da3f87b0cfcadda40ae567479393b875d5c352',
+  hash: 'a19272f00bf79f7ba6089a6e963be833780935bcdc8ead2d45bad7c9a5d09a75',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '792cd1f40d2603e7db89ed4338cb73b34564251f5e550545412a59ee839ee65a',
+  hash: '4b9024f62b90a1f545eebcf82cb3646e5dac93274aee8a7c55da3225693b98f8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -416,7 +416,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '60ab5b8937303f2b05717708ffad56df6c8fbd720feebb64625e23ef844cfabf',
+  hash: '0a52ad4197189cd6eeae85b104124044ee8dd31d616bfd9d05a16e8d224a35fb',
   config: settings.fields,
   phases: [],
   state: rules.state,

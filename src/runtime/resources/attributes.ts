@@ -5,11 +5,12 @@ import {
   mostAttributes,
   type UpdateResult,
   whileOffline,
+  withOfflineUpdates,
 } from '../../../gen/cluster/attributes.ts'
 import { offlineAttributesProtocol } from '../../../gen/cluster/versions.ts'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
-import { List, mapOf, rec, type Value } from '../../core/value.ts'
+import { List, rec, type Value } from '../../core/value.ts'
 import { isSecretName, masked } from '../../formats/cib/secrets.ts'
 import { promotionsOf } from '../../policy/nodes.ts'
 import { readingOf } from '../../policy/records.ts'
@@ -45,11 +46,7 @@ export function offlineAttributesOf(node: Node, state: NodeState): TransientAttr
   const pending = machine.updates.values.flatMap(({ since, update }) =>
     since === whileOffline && !machine.holders.has(update.node) ? update : [],
   )
-  const table = pending.reduce(
-    (all, one) => (all.has(one.node) ? all : all.set(one.node, mapOf([]))),
-    machine.ofOffline,
-  )
-  return attributesOf(node, state, withUpdates(table, new List(pending)))
+  return attributesOf(node, state, withOfflineUpdates(machine.ofOffline, new List(pending)))
 }
 
 export function attributesOf(
