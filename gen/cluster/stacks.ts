@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'aa0edaeae6039dfd87acc24172a8ccdb168a01e38ff9c44b68866f262e006130',
+  hash: '995470937da32854728a04c9fe651cf270b3a8dada8f7eda5a0c9f775b45ce79',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'd573c3e06325f8f17c67b7bacdd8831ffeaca77ffe3be82068784ef28b7bc8a7',
+  hash: '9f9907dbe19e733f01593e9b84747d861d90e498537f18dd158a17af34ed4c54',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '4587021cf7f381d042e2ca89ad45f6367657a32c2a657d6ba4947809f55023cc',
+  hash: '3a5309b91a3c23373eac57b9541be3f6d7273caaee5088cd61ef166f2ad96b0a',
   config: settings.fields,
   phases: [],
   state: rules.state,

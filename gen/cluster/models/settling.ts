@@ -391,7 +391,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'efcf45d825deb6ff7c801a70972182bd691da3267d5840c2431590f8237b121c',
+  hash: '5c77635e837f4f441337357db12f5c07e0e16e64379dffc05709e19cce3453b6',
   config: settings.fields,
   phases: [],
   state: rules.state,
