@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { Exit } from '../../lab/command.ts'
-import { compare, type Mismatch } from './compare.ts'
+import { compare, type Mismatch, type Observation } from './compare.ts'
 import { musterDriver, pacemakerDriver } from './driver.ts'
 import { loading, parameterChangedBy, type Scenario } from './scenario.ts'
 import { Side } from './side.ts'
@@ -39,12 +39,15 @@ export class Pair {
     const found: Difference[] = []
     const [ours, theirs] = await this.#fresh()
     const observe = (ms: number) => Promise.all([ours.observe(ms), theirs.observe(ms)])
+    let latest: Observation | undefined
     for (const [at, step] of [loading(scenario), ...scenario.steps].entries()) {
       // Pacemaker would leave the demoted instance with the old value, and a restart by Muster alone is never accepted.
       if (theirs.hasDemoted(parameterChangedBy(step) ?? '')) continue
-      if (!proceed()) break
+      // Only Muster probes a resource that is managed again, and may then stop what was started by hand.
+      if ((step.kind === 'manage' && latest && overlooksInstance(latest)) || !proceed()) break
       await Promise.all([ours.perform(step), theirs.perform(step)])
       const seen = await observe(quietMs)
+      latest = seen[1]
       if (isHalfDone(seen[1].exit)) break
       const settled = seen.every(one => one.report)
       const mismatch = compare(...seen) && compare(...(settled ? await observe(patienceMs) : seen))
@@ -72,6 +75,10 @@ export class Pair {
     await Promise.all(this.#sides.map(side => side.start()))
     return this.#sides
   }
+}
+
+function overlooksInstance({ placement, report }: Observation): boolean {
+  return [...placement].some(([key, state]) => state !== 'stopped' && !report?.roles.has(key))
 }
 
 /** Whether Pacemaker's tool was killed, or has changed a member's meta-attribute but not its group's. The configurations may then differ. */
