@@ -184,8 +184,8 @@ const AttributesOf$ = maker<CibWord>('kind', 'ring', 'snapshot')
 const Announce$ = maker<Announce>('kind', 'word')
 const PendingUpdate$ = maker<PendingUpdate>('update', 'since')
 const DeliveredUpdate$ = maker<DeliveredUpdate>('from', 'id', 'pending')
-const AttributeUpdated$ = maker<AttributeUpdated>('kind', 'id', 'result')
 const AttributeFlush$ = maker<CibWord>('kind', 'ring', 'name')
+const AttributeUpdated$ = maker<AttributeUpdated>('kind', 'id', 'result')
 const AttributeSet$ = maker<CibWord>('kind', 'ring', 'id', 'update', 'since')
 const NodeAttribute$ = maker<NodeAttribute>('current', 'written', 'private', 'dampen')
 const AttributesAre$ = maker<AttributesAre>('kind', 'written')
@@ -311,24 +311,24 @@ function react(name: string, phase: AttributesPhase): Reaction<AttributesWork> {
 
 /** spec/cluster/attributes.mu:76 */
 function onTransitional(x: AttributesWork): void {
-  x.become(31, 'Suspended')
+  x.become(34, 'Suspended')
 }
 
 /** spec/cluster/attributes.mu:77 */
 function onRegular(x: AttributesWork, { ring, members }: Regular): void {
   const { self, state } = x
-  x.become(32, 'Suspended')
-  state.early = x.wrote(33, List.of<DeliveredUpdate>())
-  state.attributeRing = x.wrote(34, ring)
-  state.holders = x.wrote(35, members)
-  state.ofOffline = x.wrote(36, dropKeys(state.ofOffline, members))
-  state.snapshots = x.wrote(37, emptyMap<NodeId, AttributeSnapshot>())
+  x.become(35, 'Suspended')
+  state.early = x.wrote(36, List.of<DeliveredUpdate>())
+  state.attributeRing = x.wrote(37, ring)
+  state.holders = x.wrote(38, members)
+  state.ofOffline = x.wrote(39, dropKeys(state.ofOffline, members))
+  state.snapshots = x.wrote(40, emptyMap<NodeId, AttributeSnapshot>())
   state.lastShared = x.wrote(
-    38,
+    41,
     merge(state.lastShared, mapOf<NodeId, number>(members.items.map(n => [n, ring.seq] as const))),
   )
-  if (x.asked(39, valueAt(state.incarnations, self, '87:8') === 0 && size(members) > 1)) {
-    state.incarnations = x.wrote(40, put(state.incarnations, self, ring.seq))
+  if (x.asked(42, valueAt(state.incarnations, self, '87:8') === 0 && size(members) > 1)) {
+    state.incarnations = x.wrote(43, put(state.incarnations, self, ring.seq))
   }
 }
 
@@ -348,7 +348,7 @@ function onSynchronized(x: AttributesWork): void {
     kind: 'Announce',
     word: AttributesOf$({ kind: 'AttributesOf', ring: state.attributeRing, snapshot }),
   }))
-  x.become(41, 'Collecting')
+  x.become(44, 'Collecting')
   for (const [id, p] of pairs(state.updates)) {
     submit(x, id, p)
   }
@@ -360,9 +360,9 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
   matched: {
     if (msg.kind === 'AttributesOf') {
       const { ring, snapshot } = msg
-      if (x.asked(42, same(ring, state.attributeRing))) {
-        state.snapshots = x.wrote(43, put(state.snapshots, from2, snapshot))
-        if (x.asked(44, subset(state.holders, keysOf(state.snapshots)))) {
+      if (x.asked(45, same(ring, state.attributeRing))) {
+        state.snapshots = x.wrote(46, put(state.snapshots, from2, snapshot))
+        if (x.asked(47, subset(state.holders, keysOf(state.snapshots)))) {
           mergeOfAttributes(x)
         }
         break matched
@@ -370,26 +370,26 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
     }
     if (msg.kind === 'AttributeSet') {
       const { ring: ring2, id, update, since } = msg
-      if (x.asked(45, same(ring2, state.attributeRing))) {
+      if (x.asked(48, same(ring2, state.attributeRing))) {
         const one = DeliveredUpdate$({ from: from2, id, pending: PendingUpdate$({ update, since }) })
-        if (x.asked(46, size(state.snapshots) === 0)) {
+        if (x.asked(49, size(state.snapshots) === 0)) {
           deliver(x, one)
         } else {
-          state.early = x.wrote(47, append(state.early, one))
+          state.early = x.wrote(50, append(state.early, one))
         }
         break matched
       }
     }
     if (msg.kind === 'AttributeFlush') {
       const { ring: ring3, name: name2 } = msg
-      if (x.asked(48, same(ring3, state.attributeRing))) {
+      if (x.asked(51, same(ring3, state.attributeRing))) {
         flush(x, name2)
         break matched
       }
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(49, done2)) {
+      if (x.asked(52, done2)) {
         noteFenced(x, node)
         break matched
       }
@@ -404,10 +404,10 @@ function onAnnounced(x: AttributesWork, { word: msg, from: from2 }: Announced): 
 /** spec/cluster/attributes.mu:137 */
 function onObey(x: AttributesWork, { order }: Obey): void {
   const { state } = x
-  if (!x.asked(50, order.kind === 'ConfirmFenced')) return x.refuse(50) // the input does not report a fenced node
+  if (!x.asked(53, order.kind === 'ConfirmFenced')) return x.refuse(53) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node } = order
-    if (!x.asked(51, !has(state.holders, node))) return x.refuse(51) // the input does not report a fenced node
+    if (!x.asked(54, !has(state.holders, node))) return x.refuse(54) // the input does not report a fenced node
     noteFenced(x, node)
   } else {}
 }
@@ -415,44 +415,20 @@ function onObey(x: AttributesWork, { order }: Obey): void {
 /** spec/cluster/attributes.mu:153 */
 function onUpdateAttribute(x: AttributesWork, { id, update }: UpdateAttribute): void {
   const { state } = x
-  const known = get(visible(x), update.node)
-  const result: UpdateResult = (known === null
-    ? 'NotMember'
-    : size(known ?? emptyMap<string, NodeAttribute>()) >= mostAttributes &&
-        !has(keysOf(known ?? emptyMap<string, NodeAttribute>()), update.name)
-        ? 'TooMany'
-        : size(state.updates) >= mostPendingUpdates ? 'Congested' : 'Updated') as UpdateResult
-  x.emit(AttributeUpdated$({ kind: 'AttributeUpdated', id, result }))
-  if (!x.asked(52, result === 'Updated')) return x.refuse(52) // the update is refused
-  state.updates = x.wrote(
-    53,
-    put(state.updates, id, PendingUpdate$({ update, since: valueAt(state.incarnations, update.node, '162:57') })),
-  )
-  if (x.asked(54, state.phase !== 'Suspended')) {
-    submit(x, id, valueAt(state.updates, id, '163:40'))
-  }
+  accept(x, id, update, get(visible(x), update.node), get(state.incarnations, update.node) ?? 0)
 }
 
-/** spec/cluster/attributes.mu:169 */
+/** spec/cluster/attributes.mu:157 */
 function onUpdateOfflineAttribute(x: AttributesWork, { id, update }: UpdateOfflineAttribute): void {
   const { state } = x
-  const known = get(state.ofOffline, update.node) ?? emptyMap<string, NodeAttribute>()
-  const result: UpdateResult = (size(known) >= mostAttributes && !has(keysOf(known), update.name)
-    ? 'TooMany'
-    : size(state.updates) >= mostPendingUpdates ? 'Congested' : 'Updated') as UpdateResult
-  x.emit(AttributeUpdated$({ kind: 'AttributeUpdated', id, result }))
-  if (!x.asked(55, result === 'Updated')) return x.refuse(55) // the update is refused
-  state.updates = x.wrote(56, put(state.updates, id, PendingUpdate$({ update, since: whileOffline })))
-  if (x.asked(57, state.phase !== 'Suspended')) {
-    submit(x, id, valueAt(state.updates, id, '178:40'))
-  }
+  accept(x, id, update, get(state.ofOffline, update.node) ?? emptyMap<string, NodeAttribute>(), whileOffline)
 }
 
-/** spec/cluster/attributes.mu:225 */
+/** spec/cluster/attributes.mu:222 */
 function onDampening(x: AttributesWork, { name: name2 }: Dampening): void {
   const { self, state } = x
   // only the member with the lowest id sends this, once all snapshots have arrived
-  if (!x.asked(58, state.phase === 'Sharing' && self === min(state.holders, '226:39'))) return x.refuse(58)
+  if (!x.asked(55, state.phase === 'Sharing' && self === min(state.holders, '223:39'))) return x.refuse(55)
   x.emit(Announce$({
     kind: 'Announce',
     word: AttributeFlush$({ kind: 'AttributeFlush', ring: state.attributeRing, name: name2 }),
@@ -515,7 +491,31 @@ function noteFenced(x: AttributesWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/attributes.mu:181 */
+/** `known` has the present attributes of the update's node. (spec/cluster/attributes.mu:162) */
+function accept(
+  x: AttributesWork,
+  id: number,
+  update: AttributeUpdate,
+  known: SortedMap<string, NodeAttribute> | null,
+  since: number,
+): void {
+  const { state } = x
+  const result: UpdateResult = (known === null
+    ? 'NotMember'
+    : size(known ?? emptyMap<string, NodeAttribute>()) >= mostAttributes &&
+        !has(keysOf(known ?? emptyMap<string, NodeAttribute>()), update.name)
+        ? 'TooMany'
+        : size(state.updates) >= mostPendingUpdates ? 'Congested' : 'Updated') as UpdateResult
+  x.emit(AttributeUpdated$({ kind: 'AttributeUpdated', id, result }))
+  if (x.asked(14, result === 'Updated')) {
+    state.updates = x.wrote(15, put(state.updates, id, PendingUpdate$({ update, since })))
+    if (x.asked(16, state.phase !== 'Suspended')) {
+      submit(x, id, valueAt(state.updates, id, '171:42'))
+    }
+  }
+}
+
+/** spec/cluster/attributes.mu:178 */
 function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   const { state } = x
   x.emit(Announce$({
@@ -524,35 +524,35 @@ function submit(x: AttributesWork, id: number, p: PendingUpdate): void {
   }))
 }
 
-/** spec/cluster/attributes.mu:185 */
+/** spec/cluster/attributes.mu:182 */
 function deliver(x: AttributesWork, one: DeliveredUpdate): void {
   const { self, state } = x
   const update = one.pending.update
-  if (x.asked(14, one.from === self)) {
-    state.updates = x.wrote(15, dropKeys(state.updates, setOf<number>([one.id])))
+  if (x.asked(17, one.from === self)) {
+    state.updates = x.wrote(18, dropKeys(state.updates, setOf<number>([one.id])))
   }
-  if (x.asked(16, update.node === one.from || get(state.incarnations, update.node) === one.pending.since)) {
+  if (x.asked(19, update.node === one.from || get(state.incarnations, update.node) === one.pending.since)) {
     apply(x, update)
-  } else if (x.asked(17, one.pending.since === whileOffline && !has(state.holders, update.node))) {
-    state.ofOffline = x.wrote(18, withOfflineUpdates(state.ofOffline, List.of<AttributeUpdate>(update)))
+  } else if (x.asked(20, one.pending.since === whileOffline && !has(state.holders, update.node))) {
+    state.ofOffline = x.wrote(21, withOfflineUpdates(state.ofOffline, List.of<AttributeUpdate>(update)))
   }
 }
 
 /**
  * As in Pacemaker, the first update of a name decides whether it is private, and all nodes share the name's dampening delay.
- * (spec/cluster/attributes.mu:197)
+ * (spec/cluster/attributes.mu:194)
  */
 function apply(x: AttributesWork, update: AttributeUpdate): void {
   const { state } = x
-  if (!x.asked(19, has(keysOf(state.table), update.node))) return // the node has left
+  if (!x.asked(22, has(keysOf(state.table), update.node))) return // the node has left
   const name2 = update.name
-  const present = get(valueAt(state.table, update.node, '200:23'), name2)
+  const present = get(valueAt(state.table, update.node, '197:23'), name2)
   // other nodes have filled the table meanwhile
-  if (!x.asked(20, present !== null || size(valueAt(state.table, update.node, '201:34')) < mostAttributes)) return
+  if (!x.asked(23, present !== null || size(valueAt(state.table, update.node, '198:34')) < mostAttributes)) return
   const blank = NodeAttribute$({ current: null, written: null, private: update.private, dampen: 0 })
   const like = first(
     new List<NodeAttribute>(
-      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '203:23')),
+      state.table.values.filter(a => has(keysOf(a), name2)).map(a => valueAt(a, name2, '200:23')),
     ),
   ) ??
     blank
@@ -560,46 +560,46 @@ function apply(x: AttributesWork, update: AttributeUpdate): void {
   attribute = alter(attribute, { current: assigned(attribute.current, update.assignment) })
   const delay2 = update.dampen ?? like.dampen
   const key = update.node
-  state.table = x.wrote(21, put(state.table, key, put(valueAt(state.table, key, '207:5'), name2, attribute)))
+  state.table = x.wrote(24, put(state.table, key, put(valueAt(state.table, key, '204:5'), name2, attribute)))
   for (const [n, attributes] of pairs(state.table)) {
-    if (x.asked(22, has(keysOf(attributes), name2))) {
+    if (x.asked(25, has(keysOf(attributes), name2))) {
       state.table = x.wrote(
-        23,
+        26,
         put(
           state.table,
           n,
           put(
-            valueAt(state.table, n, '209:37'),
+            valueAt(state.table, n, '206:37'),
             name2,
-            alter(valueAt(valueAt(state.table, n, '209:37'), name2, '209:37'), { dampen: delay2 }),
+            alter(valueAt(valueAt(state.table, n, '206:37'), name2, '206:37'), { dampen: delay2 }),
           ),
         ),
       )
     }
   }
-  if (x.asked(24, delay2 === 0 || attribute.private)) {
+  if (x.asked(27, delay2 === 0 || attribute.private)) {
     flush(x, name2)
   } else {
-    dampen(x, name2, valueAt(valueAt(state.table, update.node, '214:20'), name2, '214:20'))
+    dampen(x, name2, valueAt(valueAt(state.table, update.node, '211:20'), name2, '211:20'))
   }
 }
 
 /**
  * Starts the dampening delay. Further changes do not extend it, or a flapping value would never be written.
- * (spec/cluster/attributes.mu:221)
+ * (spec/cluster/attributes.mu:218)
  */
 function dampen(x: AttributesWork, name2: string, attribute: NodeAttribute): void {
   const { state } = x
   // nothing is to be written
-  if (!x.asked(25, !attribute.private && !same(attribute.current, attribute.written))) return
-  if (x.asked(26, !has(state.armed, dampening(name2)))) {
-    x.arm(dampening(name2), delay(attribute.dampen, '223:37'))
+  if (!x.asked(28, !attribute.private && !same(attribute.current, attribute.written))) return
+  if (x.asked(29, !has(state.armed, dampening(name2)))) {
+    x.arm(dampening(name2), delay(attribute.dampen, '220:37'))
   }
 }
 
 /**
  * Writes an attribute for all nodes at once, so that, for example, the loss of a gateway by all nodes moves no resource.
- * (spec/cluster/attributes.mu:232)
+ * (spec/cluster/attributes.mu:229)
  */
 function flush(x: AttributesWork, name2: string): void {
   const { state } = x
@@ -608,22 +608,22 @@ function flush(x: AttributesWork, name2: string): void {
     const a = get(attributes, name2)
     matched: {
       if (a !== null) {
-        if (x.asked(27, a.current === null)) {
-          state.table = x.wrote(28, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
+        if (x.asked(30, a.current === null)) {
+          state.table = x.wrote(31, put(state.table, n, dropKeys(attributes, setOf<string>([name2]))))
           break matched
         }
       }
       if (a !== null) {
-        if (x.asked(29, !a.private)) {
+        if (x.asked(32, !a.private)) {
           state.table = x.wrote(
-            30,
+            33,
             put(
               state.table,
               n,
               put(
-                valueAt(state.table, n, '237:40'),
+                valueAt(state.table, n, '234:40'),
                 name2,
-                alter(valueAt(valueAt(state.table, n, '237:40'), name2, '237:40'), { written: a.current }),
+                alter(valueAt(valueAt(state.table, n, '234:40'), name2, '234:40'), { written: a.current }),
               ),
             ),
           )
@@ -639,7 +639,7 @@ function flush(x: AttributesWork, name2: string): void {
   publish(x)
 }
 
-/** Passes the written values to the controller. (spec/cluster/attributes.mu:245) */
+/** Passes the written values to the controller. (spec/cluster/attributes.mu:242) */
 function publish(x: AttributesWork): void {
   const { state } = x
   const all = mapValues(state.table, attributes => writtenOf(attributes))
@@ -648,7 +648,7 @@ function publish(x: AttributesWork): void {
 
 /**
  * The table as queries on this node see it: with its own undelivered updates.
- * (spec/cluster/attributes.mu:167)
+ * (spec/cluster/attributes.mu:176)
  */
 function visible({ state }: AttributesReading): SortedMap<NodeId, SortedMap<string, NodeAttribute>> {
   return withUpdates(state.table, new List<AttributeUpdate>(state.updates.values.map(p => p.update)))
@@ -675,51 +675,48 @@ const sites: readonly Site[] = [
   /* 11 */ { kind: 'assign', file, line: 144, column: 7, text: 'table[node] := {}', field: 'table' },
   /* 12 */ { kind: 'if', file, line: 146, column: 15, text: 'node in keys(lastShared)' },
   /* 13 */ { kind: 'assign', file, line: 147, column: 7, text: 'lastFenced[node] := lastShared[node]', field: 'lastFenced' },
-  /* 14 */ { kind: 'if', file, line: 187, column: 8, text: 'one.from == self' },
-  /* 15 */ { kind: 'assign', file, line: 187, column: 27, text: 'updates := updates - { one.id }', field: 'updates' },
-  /* 16 */ { kind: 'if', file, line: 189, column: 8, text: 'update.node == one.from or get(incarnations, update.node) == Some(one.pending.since)' },
-  /* 17 */ { kind: 'if', file, line: 191, column: 15, text: 'one.pending.since == whileOffline and update.node not in holders' },
-  /* 18 */ { kind: 'assign', file, line: 192, column: 7, text: 'ofOffline := withOfflineUpdates(ofOffline, [update])', field: 'ofOffline' },
-  /* 19 */ { kind: 'when', file, line: 198, column: 10, text: 'update.node in keys(table)', reason: 'the node has left' },
-  /* 20 */ { kind: 'when', file, line: 201, column: 10, text: 'present != None or size(table[update.node]) < mostAttributes', reason: 'other nodes have filled the table meanwhile' },
-  /* 21 */ { kind: 'assign', file, line: 207, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
-  /* 22 */ { kind: 'if', file, line: 209, column: 10, text: 'name in keys(attributes)' },
-  /* 23 */ { kind: 'assign', file, line: 209, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
-  /* 24 */ { kind: 'if', file, line: 211, column: 8, text: 'delay == 0s or attribute.private' },
-  /* 25 */ { kind: 'when', file, line: 222, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
-  /* 26 */ { kind: 'if', file, line: 223, column: 8, text: 'not armed(dampening(name))' },
-  /* 27 */ { kind: 'where', file, line: 236, column: 23, text: 'a.current == None' },
-  /* 28 */ { kind: 'assign', file, line: 236, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
-  /* 29 */ { kind: 'where', file, line: 237, column: 23, text: 'not a.private' },
-  /* 30 */ { kind: 'assign', file, line: 237, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
-  /* 31 */ { kind: 'assign', file, line: 76, column: 21, text: 'become Suspended', field: 'phase' },
-  /* 32 */ { kind: 'assign', file, line: 78, column: 5, text: 'become Suspended', field: 'phase' },
-  /* 33 */ { kind: 'assign', file, line: 79, column: 5, text: 'early := []', field: 'early' },
-  /* 34 */ { kind: 'assign', file, line: 80, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
-  /* 35 */ { kind: 'assign', file, line: 81, column: 5, text: 'holders := members', field: 'holders' },
-  /* 36 */ { kind: 'assign', file, line: 82, column: 5, text: 'ofOffline := ofOffline - members', field: 'ofOffline' },
-  /* 37 */ { kind: 'assign', file, line: 83, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 38 */ { kind: 'assign', file, line: 84, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
-  /* 39 */ { kind: 'if', file, line: 87, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
-  /* 40 */ { kind: 'assign', file, line: 87, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
-  /* 41 */ { kind: 'assign', file, line: 95, column: 5, text: 'become Collecting', field: 'phase' },
-  /* 42 */ { kind: 'where', file, line: 123, column: 42, text: 'ring == attributeRing' },
-  /* 43 */ { kind: 'assign', file, line: 124, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 44 */ { kind: 'if', file, line: 125, column: 12, text: 'holders subset keys(snapshots)' },
-  /* 45 */ { kind: 'where', file, line: 127, column: 51, text: 'ring == attributeRing' },
-  /* 46 */ { kind: 'if', file, line: 129, column: 12, text: 'snapshots == {}' },
-  /* 47 */ { kind: 'assign', file, line: 129, column: 52, text: 'early := append(early, one)', field: 'early' },
-  /* 48 */ { kind: 'where', file, line: 131, column: 40, text: 'ring == attributeRing' },
-  /* 49 */ { kind: 'where', file, line: 132, column: 35, text: 'done' },
-  /* 50 */ { kind: 'when', file, line: 138, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
-  /* 51 */ { kind: 'when', file, line: 138, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
-  /* 52 */ { kind: 'when', file, line: 161, column: 10, text: 'result == Updated', reason: 'the update is refused' },
-  /* 53 */ { kind: 'assign', file, line: 162, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: incarnations[update.node])', field: 'updates' },
-  /* 54 */ { kind: 'if', file, line: 163, column: 8, text: 'phase != Suspended' },
-  /* 55 */ { kind: 'when', file, line: 176, column: 10, text: 'result == Updated', reason: 'the update is refused' },
-  /* 56 */ { kind: 'assign', file, line: 177, column: 5, text: 'updates[id] := PendingUpdate(update: update, since: whileOffline)', field: 'updates' },
-  /* 57 */ { kind: 'if', file, line: 178, column: 8, text: 'phase != Suspended' },
-  /* 58 */ { kind: 'when', file, line: 226, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
+  /* 14 */ { kind: 'if', file, line: 169, column: 8, text: 'result == Updated' },
+  /* 15 */ { kind: 'assign', file, line: 170, column: 7, text: 'updates[id] := PendingUpdate(update: update, since: since)', field: 'updates' },
+  /* 16 */ { kind: 'if', file, line: 171, column: 10, text: 'phase != Suspended' },
+  /* 17 */ { kind: 'if', file, line: 184, column: 8, text: 'one.from == self' },
+  /* 18 */ { kind: 'assign', file, line: 184, column: 27, text: 'updates := updates - { one.id }', field: 'updates' },
+  /* 19 */ { kind: 'if', file, line: 186, column: 8, text: 'update.node == one.from or get(incarnations, update.node) == Some(one.pending.since)' },
+  /* 20 */ { kind: 'if', file, line: 188, column: 15, text: 'one.pending.since == whileOffline and update.node not in holders' },
+  /* 21 */ { kind: 'assign', file, line: 189, column: 7, text: 'ofOffline := withOfflineUpdates(ofOffline, [update])', field: 'ofOffline' },
+  /* 22 */ { kind: 'when', file, line: 195, column: 10, text: 'update.node in keys(table)', reason: 'the node has left' },
+  /* 23 */ { kind: 'when', file, line: 198, column: 10, text: 'present != None or size(table[update.node]) < mostAttributes', reason: 'other nodes have filled the table meanwhile' },
+  /* 24 */ { kind: 'assign', file, line: 204, column: 5, text: 'table[update.node][name] := attribute', field: 'table' },
+  /* 25 */ { kind: 'if', file, line: 206, column: 10, text: 'name in keys(attributes)' },
+  /* 26 */ { kind: 'assign', file, line: 206, column: 37, text: 'table[n][name].dampen := delay', field: 'table' },
+  /* 27 */ { kind: 'if', file, line: 208, column: 8, text: 'delay == 0s or attribute.private' },
+  /* 28 */ { kind: 'when', file, line: 219, column: 10, text: 'not attribute.private and attribute.current != attribute.written', reason: 'nothing is to be written' },
+  /* 29 */ { kind: 'if', file, line: 220, column: 8, text: 'not armed(dampening(name))' },
+  /* 30 */ { kind: 'where', file, line: 233, column: 23, text: 'a.current == None' },
+  /* 31 */ { kind: 'assign', file, line: 233, column: 44, text: 'table[n] := attributes - { name }', field: 'table' },
+  /* 32 */ { kind: 'where', file, line: 234, column: 23, text: 'not a.private' },
+  /* 33 */ { kind: 'assign', file, line: 234, column: 40, text: 'table[n][name].written := a.current', field: 'table' },
+  /* 34 */ { kind: 'assign', file, line: 76, column: 21, text: 'become Suspended', field: 'phase' },
+  /* 35 */ { kind: 'assign', file, line: 78, column: 5, text: 'become Suspended', field: 'phase' },
+  /* 36 */ { kind: 'assign', file, line: 79, column: 5, text: 'early := []', field: 'early' },
+  /* 37 */ { kind: 'assign', file, line: 80, column: 5, text: 'attributeRing := ring', field: 'attributeRing' },
+  /* 38 */ { kind: 'assign', file, line: 81, column: 5, text: 'holders := members', field: 'holders' },
+  /* 39 */ { kind: 'assign', file, line: 82, column: 5, text: 'ofOffline := ofOffline - members', field: 'ofOffline' },
+  /* 40 */ { kind: 'assign', file, line: 83, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 41 */ { kind: 'assign', file, line: 84, column: 5, text: 'lastShared := lastShared + { n: ring.seq for n in members }', field: 'lastShared' },
+  /* 42 */ { kind: 'if', file, line: 87, column: 8, text: 'incarnations[self] == 0 and size(members) > 1' },
+  /* 43 */ { kind: 'assign', file, line: 87, column: 56, text: 'incarnations[self] := ring.seq', field: 'incarnations' },
+  /* 44 */ { kind: 'assign', file, line: 95, column: 5, text: 'become Collecting', field: 'phase' },
+  /* 45 */ { kind: 'where', file, line: 123, column: 42, text: 'ring == attributeRing' },
+  /* 46 */ { kind: 'assign', file, line: 124, column: 9, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 47 */ { kind: 'if', file, line: 125, column: 12, text: 'holders subset keys(snapshots)' },
+  /* 48 */ { kind: 'where', file, line: 127, column: 51, text: 'ring == attributeRing' },
+  /* 49 */ { kind: 'if', file, line: 129, column: 12, text: 'snapshots == {}' },
+  /* 50 */ { kind: 'assign', file, line: 129, column: 52, text: 'early := append(early, one)', field: 'early' },
+  /* 51 */ { kind: 'where', file, line: 131, column: 40, text: 'ring == attributeRing' },
+  /* 52 */ { kind: 'where', file, line: 132, column: 35, text: 'done' },
+  /* 53 */ { kind: 'when', file, line: 138, column: 10, text: 'order is ConfirmFenced(node) and node not in holders', reason: 'the input does not report a fenced node' },
+  /* 54 */ { kind: 'when', file, line: 138, column: 43, text: 'node not in holders', reason: 'the input does not report a fenced node' },
+  /* 55 */ { kind: 'when', file, line: 223, column: 10, text: 'phase == Sharing and self == min(holders)', reason: 'only the member with the lowest id sends this, once all snapshots have arrived' },
 ]
 
 const rules: Rules<AttributesConfig, AttributesState> = {
@@ -751,13 +748,13 @@ const rules: Rules<AttributesConfig, AttributesState> = {
 /** spec/cluster/attributes.mu:46 */
 export const Attributes: Machine<AttributesConfig, AttributesState, {
   hears: Transitional | Regular | Synchronized | Announced | Obey | UpdateAttribute | UpdateOfflineAttribute,
-  emits: Announce | AttributesAre | AttributeUpdated,
+  emits: AttributeUpdated | Announce | AttributesAre,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'c04b29079633c90a22d59f425ad7978b709e311dda604b5829c279951e554a76',
+  hash: '9f8428c4fdeca75fa93cf929e69fcae266286294769a8639b73865143bbf6752',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,
@@ -773,7 +770,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
     UpdateOfflineAttributeShape,
   ],
   sends: [],
-  emits: [AnnounceShape, AttributesAreShape, AttributeUpdatedShape],
+  emits: [AttributeUpdatedShape, AnnounceShape, AttributesAreShape],
   sites,
   rules,
   configure: (self, given) => configure(settings, self, given),

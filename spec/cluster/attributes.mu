@@ -151,32 +151,29 @@ machine Attributes {
   // ---------------------------------------------------------------- updates
 
   on UpdateAttribute(id, update) {
-    let known = get(visible(), update.node)
+    accept(id, update, get(visible(), update.node), get(incarnations, update.node) ?? 0)
+  }
+
+  on UpdateOfflineAttribute(id, update) {
+    accept(id, update, Some(get(ofOffline, update.node) ?? {}), whileOffline)
+  }
+
+  /// `known` has the present attributes of the update's node.
+  routine accept(id: int, update: AttributeUpdate, known: map<text, NodeAttribute>?, since: int) {
     let result =
       if known == None then NotMember
       else if size(known ?? {}) >= mostAttributes and update.name not in keys(known ?? {}) then TooMany
       else if size(updates) >= mostPendingUpdates then Congested
       else Updated
     emit AttributeUpdated(id, result: result)
-    when result == Updated else "the update is refused"
-    updates[id] := PendingUpdate(update: update, since: incarnations[update.node])
-    if phase != Suspended { submit(id, updates[id]) }
+    if result == Updated {
+      updates[id] := PendingUpdate(update: update, since: since)
+      if phase != Suspended { submit(id, updates[id]) }
+    }
   }
 
   /// The table as queries on this node see it: with its own undelivered updates.
   fn visible(): map<Node, map<text, NodeAttribute>> = withUpdates(table, [p.update for _, p in updates])
-
-  on UpdateOfflineAttribute(id, update) {
-    let known = get(ofOffline, update.node) ?? {}
-    let result =
-      if size(known) >= mostAttributes and update.name not in keys(known) then TooMany
-      else if size(updates) >= mostPendingUpdates then Congested
-      else Updated
-    emit AttributeUpdated(id, result: result)
-    when result == Updated else "the update is refused"
-    updates[id] := PendingUpdate(update: update, since: whileOffline)
-    if phase != Suspended { submit(id, updates[id]) }
-  }
 
   routine submit(id: int, p: PendingUpdate) {
     emit Announce(msg: AttributeSet(attributeRing, id: id, update: p.update, since: p.since))

@@ -27,7 +27,7 @@ import type { Ending, Job } from '../../cluster/outcomes.ts'
 
 const file = 'spec/cluster/models/gate.mu'
 
-/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:105) */
+/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:104) */
 export type Mislead = Rec & { readonly kind: 'Mislead' }
 
 export const MisleadShape: RecordShape = { kind: 'record', name: 'Mislead', tag: true, fields: [] }
@@ -115,12 +115,12 @@ export const opposites: Features = Features$({
   slowNode: 1,
 })
 
-/** spec/cluster/models/gate.mu:21 */
+/** spec/cluster/models/gate.mu:20 */
 export function startWeb(): Job {
   return alter(probe, { task: 'start', expected: 0 })
 }
 
-/** spec/cluster/models/gate.mu:22 */
+/** spec/cluster/models/gate.mu:21 */
 export function promoteWeb(): Job {
   return alter(startWeb(), { task: 'promote' })
 }
@@ -160,7 +160,7 @@ function reactOfRefusals(name: string): Reaction<RefusalsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate.mu:28 */
+/** spec/cluster/models/gate.mu:27 */
 function onActivationRefused(x: RefusalsWork, node: NodeId): void {
   const { state } = x
   state.any = x.wrote(0, true)
@@ -173,7 +173,7 @@ const settingsOfRefusals: Settings<RefusalsConfig> = {
 }
 
 const sitesOfRefusals: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 28, column: 34, text: 'any := true', field: 'any' },
+  /* 0 */ { kind: 'assign', file, line: 27, column: 34, text: 'any := true', field: 'any' },
 ]
 
 const rulesOfRefusals: Rules<RefusalsConfig, RefusalsState> = {
@@ -185,7 +185,7 @@ const rulesOfRefusals: Rules<RefusalsConfig, RefusalsState> = {
   draft: (before, write) => produce<RefusalsState, Open<RefusalsState>>(before, write),
 }
 
-/** spec/cluster/models/gate.mu:24 */
+/** spec/cluster/models/gate.mu:23 */
 export const Refusals: Machine<RefusalsConfig, RefusalsState> = {
   kind: 'monitor',
   name: 'Refusals',
@@ -239,7 +239,7 @@ function reactOfMisleader(name: string): Reaction<MisleaderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate.mu:108 */
+/** spec/cluster/models/gate.mu:107 */
 function onMislead(x: MisleaderWork): void {
   x.emit(Announced$({
     kind: 'Announced',
@@ -267,7 +267,7 @@ const rulesOfMisleader: Rules<MisleaderConfig, MisleaderState> = {
   draft: (before, write) => produce<MisleaderState, Open<MisleaderState>>(before, write),
 }
 
-/** spec/cluster/models/gate.mu:107 */
+/** spec/cluster/models/gate.mu:106 */
 export const Misleader: Machine<MisleaderConfig, MisleaderState, {
   hears: Mislead,
   emits: Announced,

@@ -13,9 +13,8 @@ use cluster/replication: Replicator
 use cluster/models/abstract-ring: DaemonExited, Gone, Part, RoomPort, Rooms
 use cluster/models/cibs: frozen, preferringB, sized
 use cluster/models/combined-faults: ClusterGuarantees
-use cluster/models/pairwise/features: Errand, Features, clusterWith
+use cluster/models/pairwise/features: Features, clusterWith
 use cluster/models/pairwise/properties: Pairwise
-use cluster/models/pairwise/world: Mishap
 use cluster/models/world: Command, Console, Controlled, FragileDisk, OperatorRequest, Trials, probe
 
 fn startWeb(): Job = probe with { task: "start", expected: 0 }

@@ -201,7 +201,7 @@ model DemotedAfterRecovery of ClusterGuarantees {
   }
   monitors ActiveOnce, NoNeedlessDisruption, RecoveredOnce, SoundPlans
   sometimes promotedAgain: 1.promoted and exists f in 1.own.failures: f.task == "demote"
-  expect holds, distinct 4_582
+  expect holds, distinct 4_534
 }
 
 /// The monitor is cancelled for a demotion, which still waits for the address to stop.
@@ -213,7 +213,7 @@ model FailsBeforeDemotion of FailsBeforeStop {
     Console { base: unpromoted(monitoredByRole(database(1))) }
   }
   world { timers early <= 1 }
-  expect holds, distinct 1_153
+  expect holds, distinct 1_149
 }
 
 /// `clone-max` is lowered to 1, and the remaining instance moves to the node of the promoted one.

@@ -1,8 +1,10 @@
 /// Faults of the planner that the generated models catch.
 
 use cluster/controller: Controller
-use cluster/models/pairwise/generated: Pairwise3, Pairwise4, Pairwise6, Pairwise13, Pairwise23, Pairwise27, Pairwise30,
-  Pairwise36, Pairwise44, Pairwise45, Pairwise63, Pairwise71, Pairwise75, Pairwise77, Pairwise78, Pairwise79,
+use cluster/models/pairwise/generated/part1: Pairwise3, Pairwise4, Pairwise6, Pairwise13, Pairwise23, Pairwise27,
+  Pairwise30
+use cluster/models/pairwise/generated/part2: Pairwise36, Pairwise44, Pairwise45
+use cluster/models/pairwise/generated/part3: Pairwise63, Pairwise71, Pairwise75, Pairwise77, Pairwise78, Pairwise79,
   Pairwise81, Pairwise86
 
 /// No transition follows a recovery that has no start on the same node.

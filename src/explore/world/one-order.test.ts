@@ -5,6 +5,7 @@ import { closedOf } from '../testing/closed-of.ts'
 const searched = links =>
   explore(
     closedOf(`
+    const expected: list<Node> = [2, 3, 1]
     message Hello
     machine Peer {
       state { heard: list<Node> = [] }
@@ -17,7 +18,7 @@ const searched = links =>
     model Race {
       nodes 3 of Peers
       world { ${links} }
-      always inOrder: 1.heard == take([2, 3, 1], size(1.heard))
+      always inOrder: 1.heard == take(expected, size(1.heard))
     }`),
   )
 

@@ -49,7 +49,7 @@ function stage(initial: Cluster, kept?: NodeState) {
     sendSignal('QuorumChanged', { quorate: true })
     sendSignal('SyncDone', { ring })
     if (!ids.includes(2)) return
-    other('Offers', { ring, revision: rec({ ring: rec({ rep: 2, seq: 0 }), epoch: 0 }), served: false, protocol: 4 })
+    other('Offers', { ring, revision: rec({ ring: rec({ rep: 2, seq: 0 }), epoch: 0 }), served: false, protocol: 8 })
     const blank = {
       departed: false,
       since: 1,

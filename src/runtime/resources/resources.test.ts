@@ -33,6 +33,8 @@ function stage(text = cib(`<primitive id="power" class="stonith" type="fence_tes
     reports: mapOf([]),
     locks: mapOf([]),
     fenced: setOf([]),
+    refusals: new List([]),
+    dissenter: null,
     attributes: mapOf([]),
     quorate: false,
   }

@@ -34,6 +34,8 @@ function statusOf(nodes: readonly NodeEntry[], more: object = {}, state: object 
     reports: mapOf([[1, rec({ rebooting: mapOf([]), since: 0 })]] as const),
     locks: mapOf([]),
     fenced: setOf([]),
+    refusals: new List([]),
+    dissenter: null,
     ...state,
   }
   const found = resourcesStatus(node, [{}, controller as unknown as ControllerState, scheduler] as unknown as NodeState)

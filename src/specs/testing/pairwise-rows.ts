@@ -1,4 +1,4 @@
-import { type Random, random } from '../../../src/core/random.ts'
+import { type Random, random } from '../../core/random.ts'
 
 /** The fields of `Features` in spec/cluster/models/pairwise/features.mu. The first value of each is its default. */
 export const factors = {
@@ -98,8 +98,10 @@ function chosenIn(row: Row): [string, unknown][] {
   return Object.entries(row).filter(([name, value]) => factors[name as keyof Row][0] !== value)
 }
 
-/** The text of spec/cluster/models/pairwise/generated.mu, before it is formatted. */
-export function modelsText(rows: readonly Row[]): string {
+const modelsPerFile = 30
+
+/** The texts of the files in spec/cluster/models/pairwise/generated, before they are formatted. */
+export function modelFiles(rows: readonly Row[]): string[] {
   const models = rows.map((row, at) => {
     const name = `features${at + 1}`
     const fields = chosenIn(row).map(([field, value]) => `${field}: ${JSON.stringify(value)}`)
@@ -110,10 +112,12 @@ model Pairwise${at + 1} of Pairwise {
 }
 `
   })
-  return `/// Models that together contain every pair of features. They are generated: \`npx vitest run pairwise --update\`.
+  const header = `/// Some of the models that contain every pair of features. They are generated: \`npx vitest run pairwise --update\`.
 
 use cluster/models/pairwise/features: Features, clusterWith
 use cluster/models/pairwise/properties: Pairwise
-
-${models.join('\n')}`
+`
+  return Array.from({ length: Math.ceil(models.length / modelsPerFile) }, (_, file) =>
+    [header, ...models.slice(file * modelsPerFile, (file + 1) * modelsPerFile)].join('\n'),
+  )
 }
