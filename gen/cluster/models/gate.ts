@@ -27,7 +27,7 @@ import type { Ending, Job } from '../../cluster/outcomes.ts'
 
 const file = 'spec/cluster/models/gate.mu'
 
-/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:104) */
+/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:118) */
 export type Mislead = Rec & { readonly kind: 'Mislead' }
 
 export const MisleadShape: RecordShape = { kind: 'record', name: 'Mislead', tag: true, fields: [] }
@@ -239,7 +239,7 @@ function reactOfMisleader(name: string): Reaction<MisleaderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate.mu:107 */
+/** spec/cluster/models/gate.mu:121 */
 function onMislead(x: MisleaderWork): void {
   x.emit(Announced$({
     kind: 'Announced',
@@ -267,7 +267,7 @@ const rulesOfMisleader: Rules<MisleaderConfig, MisleaderState> = {
   draft: (before, write) => produce<MisleaderState, Open<MisleaderState>>(before, write),
 }
 
-/** spec/cluster/models/gate.mu:106 */
+/** spec/cluster/models/gate.mu:120 */
 export const Misleader: Machine<MisleaderConfig, MisleaderState, {
   hears: Mislead,
   emits: Announced,

@@ -81,6 +81,20 @@ model ArbitraryStartWithTicket of ArbitraryStart {
   always withTicket: GrantTicket in 3.errands implies no _, copies in 3.machines: "web" in copies
 }
 
+/// A probe fails on a node without quorum, under `no-quorum-policy=freeze`.
+model FrozenProbe of ClusterGuarantees {
+  nodes members: 1 of Controlled {
+    RoomPort { room: 2, quorum: 2 },
+    Controller { initial: frozen(sized(3)) },
+    Trials { broken: { "monitor" } }
+  }
+  nodes room: 1 of Rooms
+  monitors ActiveOnce, SoundPlans
+  begins settled: 1.awaitingNodes
+  always eventually idles: 1.idle
+  expect holds
+}
+
 /// Node 3 has quorum alone. It sees node 2 shut down, and is cut off. Node 2 then returns to node 1, which has the resource but no quorum.
 model FrozenNewcomer of ClusterGuarantees {
   nodes members: 3 of Controlled {

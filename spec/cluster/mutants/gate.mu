@@ -1,7 +1,8 @@
 /// Each clause of the gate left out, and faults in the comparison of plans.
 
 use cluster/controller: Controller
-use cluster/models/gate: ArbitraryPromotion, ArbitraryStart, ArbitraryStartWithTicket, FrozenNewcomer, ReplicasDiverge
+use cluster/models/gate: ArbitraryPromotion, ArbitraryStart, ArbitraryStartWithTicket, FrozenNewcomer, FrozenProbe,
+  ReplicasDiverge
 use cluster/models/gate-rules: GateExaminer, GateRules
 
 // ---------------------------------------------------------------- under a faulty scheduler
@@ -195,4 +196,10 @@ mutant MovesToNewcomer of Controller on FrozenNewcomer {
 mutant IgnoresDigests of Controller on ReplicasDiverge {
   change `compareDigest(from, digest)` to ``
   caught by agreeAgain
+}
+
+/// A frozen partition recovers a resource whose probe has failed.
+mutant RecoversFailedProbe of Controller on FrozenProbe {
+  change `withoutDoubtfulStarts(graph, work)` to `graph`
+  caught by nothingRefused
 }

@@ -4,8 +4,8 @@ use cluster/controller: Controller
 use cluster/models/pairwise/generated/part1: Pairwise3, Pairwise4, Pairwise6, Pairwise13, Pairwise23, Pairwise27,
   Pairwise30
 use cluster/models/pairwise/generated/part2: Pairwise36, Pairwise44, Pairwise45
-use cluster/models/pairwise/generated/part3: Pairwise63, Pairwise71, Pairwise75, Pairwise77, Pairwise78, Pairwise79,
-  Pairwise81, Pairwise86
+use cluster/models/pairwise/generated/part3: Pairwise63, Pairwise71, Pairwise75, Pairwise78, Pairwise79, Pairwise81,
+  Pairwise86
 
 /// No transition follows a recovery that has no start on the same node.
 mutant DemotionLeavesRoleVacant of Controller on Pairwise3 {
@@ -102,12 +102,6 @@ mutant DemotingRecoversFailedProbe of Controller on Pairwise78 {
 mutant DeadmanWaitsForStartup of Controller on Pairwise79 {
   change `fencingMembersFirst(steps, cib)` to `steps`
   caught by yieldsAtOnce
-}
-
-/// A frozen partition recovers a resource whose probe has failed.
-mutant RecoversFailedProbe of Controller on Pairwise77 {
-  change `withoutDoubtfulStarts(graph, work)` to `graph`
-  caught by nothingRefused
 }
 
 /// A failed promotion is not repeated, although no instance has the role.
