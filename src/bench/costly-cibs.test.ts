@@ -17,6 +17,10 @@ test.each([
   expect(await whyTooCostly(cibOf(family, 3), 100)).toBeUndefined()
 })
 
+test('the pairs of a set count even if its plans would fit', async () => {
+  expect(await whyTooCostly(cibOf('serialized set', 200), 3650)).toMatch(/19900 pairs of the constraint turns/)
+})
+
 test('a longer token timeout allows more', async () => {
   expect(await whyTooCostly(cibOf('primitives', 200), 1000)).toBeUndefined()
 })

@@ -55,6 +55,7 @@ export const costlyCibs = {
     ),
   'one group': n => cib(3, group('r0', n)),
   'ordered chain': n => cib(3, primitives(n), `<rsc_order id="chain">${set(n)}</rsc_order>`),
+  'serialized set': n => cib(3, primitives(n), `<rsc_order id="turns" kind="Serialize">${set(n)}</rsc_order>`),
   'ordered sets': n =>
     cib(3, primitives(2 * n), `<rsc_order id="sets">${set(n, 0, false)}${set(n, n, false)}</rsc_order>`),
   'promotable clones on 16 nodes': n =>

@@ -37,7 +37,11 @@ export function chainsOf({ resources, constraints }: Cib): Chains {
     const members = resources.at(at)?.members.size ?? 0
     const depth = above + 3 + members
     links += Math.max(1, members)
-    if (depth > limits.depth) excess ??= { id, why: 'the chain of dependent resources is too long' }
+    if (depth > limits.depth)
+      excess ??= {
+        id,
+        why: 'the chain of dependent resources is too long; colocate them with one resource instead of each other',
+      }
     if (++chains > limits.chains)
       excess ??= {
         id,

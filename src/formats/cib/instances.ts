@@ -2,7 +2,7 @@ import { readScore } from './data-types.ts'
 import type { Element } from './xml.ts'
 
 /** Limits on the instances of one clone or bundle, and of all together, since the scheduler handles each instance separately. */
-const limits = { ofOne: 1_000, inAll: 50_000 }
+export const instanceLimits = { ofOne: 1_000, inAll: 50_000 }
 
 const multiInstance = new Set(['clone', 'master', 'bundle'])
 
@@ -23,5 +23,5 @@ export function tooManyInstances(configuration: Element): { readonly at: Element
   }
   visit(configuration)
   // Assume the largest count for every clone, since any clone can get it through a reference or a default.
-  return largest.count > limits.ofOne || largest.count * clones > limits.inAll ? largest : undefined
+  return largest.count > instanceLimits.ofOne || largest.count * clones > instanceLimits.inAll ? largest : undefined
 }

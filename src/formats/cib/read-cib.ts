@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/diagnostic.ts'
 import { nearest } from '../nearest.ts'
 import type { CibDiagnostic, ListedQuorum } from './assumption.ts'
 import { findDefect } from './defects.ts'
-import { tooManyInstances } from './instances.ts'
+import { instanceLimits, tooManyInstances } from './instances.ts'
 import { upgraded } from './upgrade.ts'
 import { childrenOf, type Element, readXml, within } from './xml.ts'
 
@@ -38,7 +38,7 @@ export function cibFrom({ root, diagnostics, ...rest }: ReadCib, text: string, f
   }
   const many = tooManyInstances(within(root, 'configuration') as Element)
   if (many) {
-    const what = `${many.count} instances of a clone or bundle exceed the limit`
+    const what = `${many.count} instances of a clone or bundle exceed the limit of ${instanceLimits.ofOne} each or ${instanceLimits.inAll} in all; lower ${many.at.attributes.id ?? 'replicas'}`
     return { root: undefined, diagnostics: [at(many.at, 'error', 'CB003', what)] }
   }
   const unsound = findDefect(within(root, 'configuration') as Element)

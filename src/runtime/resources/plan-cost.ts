@@ -14,6 +14,8 @@ export type Pause = () => Promise<void>
 
 /** Following a chain of colocations takes at least this many steps for each resource in it and each node. */
 const stepsPerLink = 25
+/** Each pair of a colocation or an order is also compiled, stored and copied before the plan begins. */
+const stepsPerPair = 500
 /** Locations are cheap, and commands such as `move` add them often. The trials are repeated only after this many. */
 const locationsPerTrial = 50
 
@@ -45,7 +47,8 @@ export function planFor(cib: Cib): TransitionPlan {
 }
 
 /** The chains are also counted, because a ban can hide them from both trials until an attribute changes. */
-async function fits(cib: Cib, limit: number, pause: Pause): Promise<boolean> {
+async function fits(cib: Cib, steps: number, pause: Pause): Promise<boolean> {
+  const limit = steps - stepsPerPair * cib.constraints.items.flatMap(relationName).length
   if (chainSteps(cib) > limit) return false
   await pause()
   const start = withinSteps(limit, () => planFor(cib))
@@ -93,7 +96,10 @@ function causeOf(cib: Cib, limit: number): { readonly cause: string; readonly re
   const relations = grouped(cib.constraints.items.flatMap(relationName).map(name => [name, name] as const))
   const [name, pairs = []] = [...relations].sort((a, b) => b[1].length - a[1].length)[0] ?? []
   if (pairs.length > instances.length)
-    return { cause: `the ${pairs.length} pairs of the constraint ${name}`, remedy: 'Use smaller or sequential sets' }
+    return {
+      cause: `the ${pairs.length} pairs of the constraint ${name}`,
+      remedy: 'Use smaller sets, or a plain sequence',
+    }
   const large = instances.find(one => 2 * one.members.size > instances.length)
   if (large) return { cause: `the ${large.members.size} members of ${large.name}`, remedy: 'Divide it' }
   return { cause: `${instances.length} resources and instances on ${cib.nodes.size} nodes`, remedy: 'Configure fewer' }
