@@ -106,7 +106,7 @@ export async function setUp(c: Cluster, host: Host, args: string, until?: string
   for (const [command] of steps.matchAll(/(?<=^ {5})\S.*/gm)) {
     if (until !== undefined && command.startsWith(until)) break
     if (command.endsWith('muster resource status')) await online(c)
-    await typed(c, host, command)
+    await typed(c, host, filledIn(c, command))
   }
   await acceptedByPeers(c, c.hosts.find(one => c.runsStack(one)) as Host, '')
 }
@@ -115,14 +115,18 @@ function online(c: Cluster): Promise<void> {
   return c.idle(c.hosts.filter(host => c.runsStack(host)))
 }
 
-/** The lab has neither sshd nor an operator. A pipe into ssh passes through a file, and the editor adds a device and a resource. */
+/** Names the lab's fence device, and adds a resource. */
+function filledIn(c: Cluster, command: string): string {
+  const device = `power fence_lab pcmk_host_list=${c.hosts.map(host => host.name).join(',')} pcmk_delay_max=5s`
+  return command.replace(/NAME AGENT PARAMETER=VALUE(.*)/, `${device}$1 && muster resource create db ocf:lab:Witness`)
+}
+
+/** The lab has no sshd. A pipe into ssh passes through a file. */
 async function typed(c: Cluster, host: Host, command: string): Promise<void> {
   const [, feed, address, remote] = /^(?:(.*) \| )?ssh root@(\S+) (.*)$/.exec(command) ?? []
   const target = c.hosts.find(one => addressOf(one.id) === address)
   const inFolder = (on: Host, script: string): Promise<void> => on.shell(`cd /run/lab; ${script}`)
   c.lab.log(`${host.name}# ${command}`)
-  if (command === 'editor cib.xml')
-    return inFolder(host, `sed -i -e '/<resources\\/>/{r resources.xml' -e 'd}' cib.xml`)
   if (!target || remote === undefined) return inFolder(host, command)
   if (feed === undefined) return inFolder(target, remote)
   await inFolder(host, `${feed} > piped`)

@@ -115,7 +115,7 @@ function remainderOf(one: CibObject, old: Objects, defined: Objects, context: Co
   const { section, element } = one
   if (section === 'nodes' || isEmptySet(one) || (isState(one) && namesIn(element).every(id => defined.has(id))))
     return one
-  if (isDrbdBan(element)) refuseRenamedClone(one, old, defined)
+  if (section === 'constraints' && isState(one)) refuseRenaming(one, old, defined)
   if (section !== 'crm_config' || within(element, 'rule')) return undefined
   const others = [...defined.values()].flatMap(other => (other.section === section ? other.element.children : []))
   const children = element.children.filter(
@@ -129,15 +129,14 @@ function remainderOf(one: CibObject, old: Objects, defined: Objects, context: Co
   return within(rest.element, 'nvpair') ? rest : undefined
 }
 
-/** DRBD's handler finds its ban by the name of the clone, so that name must not change while a copy is outdated. */
-function refuseRenamedClone({ element: ban }: CibObject, old: Objects, defined: Objects): void {
-  const clone = old.get(ban.attributes.rsc ?? '')?.element
-  const [disk] = (clone ? memberIdsOf(clone) : []).flatMap(id => defined.get(id) ?? [])
-  if (!disk) return
-  throw new ParseError(
-    disk.element,
-    `${keyOf(disk)} must stay in ${ban.attributes.rsc} while ${idOf(ban)} bans an outdated copy`,
-  )
+/** A ban or move names a group or clone. Under another name, its members would escape it. */
+function refuseRenaming({ element: ban }: CibObject, old: Objects, defined: Objects): void {
+  const { rsc = '' } = ban.attributes
+  const parent = old.get(rsc)?.element
+  const [member] = (parent ? memberIdsOf(parent) : []).flatMap(id => defined.get(id) ?? [])
+  if (!member) return
+  const reason = isDrbdBan(ban) ? 'bans an outdated copy' : `exists; muster resource clear ${rsc} removes it`
+  throw new ParseError(member.element, `${keyOf(member)} must stay in ${rsc} while ${idOf(ban)} ${reason}`)
 }
 
 /** The output of crmsh contains running state. It is reported where it differs from the cluster's. */

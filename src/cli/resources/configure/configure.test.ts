@@ -83,6 +83,20 @@ test('an old file keeps what operators and agents have set since', async () => {
   await refused(`cib apply ${saved(text.replace('site', 'shop'))}`, 'must stay in site', 4)
 })
 
+test('a group does not escape its ban by another name', async () => {
+  const file = saved((await done('cib show')).replace('site', 'shop'))
+  await done('resource ban site alpha')
+  await refused(`cib apply ${file} --allow-delete`, 'muster resource clear site', 4)
+  await done('resource clear site')
+  await done(`cib apply ${file} --allow-delete`)
+})
+
+test('a constraint that the node refuses is named with its line in the file', async () => {
+  const ids = Array.from({ length: 400 }, (_, i) => `r${i}`)
+  const lines = [`colocation all 10: ${ids.join(' ')}`, ...ids.map(id => `primitive ${id} ocf:muster:Trial port=1`)]
+  await refused(`cib apply ${saved(`\n${lines.join('\n')}\n${await done('cib show')}`)}`, 'a.crm:2:1: with all, ')
+})
+
 test('a file deletes resources only with consent, and stops them in their order', async () => {
   const file = saved('property stonith-enabled=false\n')
   await refused(`cib apply ${file}`, 'would delete site, address, web')
@@ -176,4 +190,5 @@ test('a level goes with any of its devices', async () => {
   })
   await done('fence delete-level alpha 1')
   expect(await done('fence list')).not.toContain('fencing_topology')
+  expect((await typed('fence delete a')).stderr).toContain('leaves no fence device')
 })

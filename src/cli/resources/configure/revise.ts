@@ -1,10 +1,12 @@
 import { differenceOf } from '../../../formats/cib/crm/difference.ts'
 import { diffOf } from '../../../formats/cib/patchset.ts'
 import { schemaErrors } from '../../../formats/cib/schema/validate.ts'
+import { descendants } from '../../../formats/cib/text/elements.ts'
 import { printVerbatim, readVerbatim } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { fitted } from '../../../policy/edits/fit.ts'
 import { disabled } from '../../../policy/edits/roles.ts'
+import { devicesIn } from '../../../policy/edits/structure.ts'
 import { type Edit, idOf, membersOf } from '../../../policy/edits/tree.ts'
 import { Refusal } from '../../../runtime/control/control.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../runtime/resources/status.ts'
@@ -117,7 +119,20 @@ export async function revise(node: Ask, revision: Revision, options: ReviseOptio
     unmet: (was, now) => created.flatMap(one => started(idOf(one))(was, now)),
     warnings: (was, now) => stranded(was, { ...now, resources: now.resources.filter(one => !one.removed) }),
   }
-  return carryOut(node, change, options)
+  if (devicesIn(before).length > 0 && devicesIn(after).length === 0) process.stderr.write(lastDeviceWarning)
+  return carryOut(node, change, options).catch((error: unknown) => {
+    throw error instanceof Refusal ? repositioned(error, after, revision.file) : error
+  })
+}
+
+const lastDeviceWarning =
+  'warning: this leaves no fence device. Without sbd or stonith-enabled=false, nothing will start or stop\n'
+
+/** The node names a line of the CIB's XML, which the operator has not seen. */
+function repositioned(refusal: Refusal, root: Element, file?: string): Refusal {
+  const [, message, id] = /\bline \d+: (with (\S+), .*)/s.exec(refusal.message) ?? []
+  const at = descendants(root).find(one => idOf(one) === id)
+  return at && message ? new Refusal(mistakeLines([{ at, message }], file).join('')) : refusal
 }
 
 async function check(
