@@ -21,7 +21,7 @@ export const lifeCycles: readonly Scenario[] = [
       for (const host of [third, first]) await host.shell('systemctl stop muster; rm /var/log/trace.jsonl')
       // The rebuilt cluster has the same name and other ids, and the first node still has its old folder.
       await third.shell('rm -r /var/lib/muster/*')
-      await setUp(c, first, `create --force --name shop ${c.hosts.map(nodeOf).join(' ')}`, 'muster cib export')
+      await setUp(c, first, `create --force --name shop ${c.hosts.map(nodeOf).join(' ')}`, 'muster agent list')
       await logs(c, first, /belongs to another cluster/)
       c.expect('the old folder starts nothing', !c.isActive('db'))
       await prints(c, second, `${restore} --dry-run`, /op3 is node 3 in the nodelist, not node 2[\s\S]*Start +db/)
