@@ -54,6 +54,7 @@ export const slowTests: readonly string[] = [
   'src/runtime/resources/agents/trial.test.ts',
   'src/search/process-pool.test.ts',
   'src/simulate/cluster/fabric.test.ts',
+  'src/simulate/cluster/gate.test.ts',
   'src/simulate/cluster/life-cycle.test.ts',
   'src/simulate/cluster/ring.test.ts',
   'src/simulate/cluster/sites.test.ts',

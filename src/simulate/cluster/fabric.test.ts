@@ -119,7 +119,7 @@ test.each(Object.keys(returns))('an isolated node that returns %s stops its reso
 
 test('without the rules for these returns, each unfences a node that runs the resource', async () => {
   const changes = [
-    { from: 'unfencingOnlyWithQuorum(steps, transition.work)', to: 'steps' },
+    { from: 'unfencingOnlyWithQuorum(steps, work)', to: 'steps' },
     { from: 'if quorum() then doubtfulSurvivors', to: 'if false then doubtfulSurvivors' },
     { from: 'probingBeforeUnfencing(steps, cib)', to: 'steps' },
     { from: 'withoutEarlyUnfencing(steps, cib)', to: 'steps' },
