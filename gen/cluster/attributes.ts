@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: '9f8428c4fdeca75fa93cf929e69fcae266286294769a8639b73865143bbf6752',
+  hash: 'beea277e627686154b210ea75cede6cba58a6e854acf862aed82437d4ba3481b',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -4139,7 +4139,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '9b537b6488be2ff7d7e0ab6116e84c050b1494fe9f7c39a4031a9efc004964f3',
+  hash: '9ff75c9669b9d55830f729eff2f04b738d8fb9e96acd17c21b0f514075b10c86',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '21f969a1e7a6828e0fad9c2e7db66679ebf991768b9ebac08e07fb8e376f5de6',
+  hash: 'de085e70449b3fcb9e5d394c0553e3793aac68c34cfaa7457ddbb0d722b3e026',
   config: settings.fields,
   phases: [],
   state: rules.state,

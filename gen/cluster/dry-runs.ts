@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'cf07f470bdc1ac94c2febc5b0f2717f47009994cb1d46e8d922ab8a65ba8ecf8',
+  hash: '09f9318d38bb2562be44740f95952a165df40d614b249b3f16c5fba5619417c0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '08e8dc906a66748a45c41d33041eb79ccda5189eff1366259446e59a443e6c55',
+  hash: 'ee77ded0cabe1f97546264a74a439baf8e91af1f97922d19527bfde3f1f009ec',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '6ece4a9c7de95f159fb2d1487247725db8845724bdd3b5487a35afbbea662320',
+  hash: '0b9216acc6b8624ec46ef694c08b9ad40a4b05f5fc7b471b543c56ec1968663a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'c90b881cb56779fa7b2f45770bc95b180ae965cef211db7734e01837e9983833',
+  hash: 'a8778b97ee99f322e0cbc2d5daec56729064eef9a7023f6a7231d53843e06454',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'bd1c9d13d72da5c719615d4d514f5be9b6fb27b66db3d5d72539cd2a6236a452',
+  hash: 'e5d87ea0e81bfd82fb7698053c29c14a522ab72029607720981fe62ffdd8f590',
   config: settings.fields,
   phases: [],
   state: rules.state,

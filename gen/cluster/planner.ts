@@ -63,7 +63,7 @@ import {
   promotingAfterProbes,
   stopsSurplusInstance,
   taskOf,
-  withoutDoubtfulStarts,
+  withoutUnsafeRecoveries,
 } from '../cluster/steps.ts'
 import {
   afterOpposites,
@@ -260,7 +260,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
       ),
     })
   }
-  const wanted = input2.urgent ? urgentSteps(graph, input2.earlier, cib) : withoutDoubtfulStarts(graph, work)
+  const wanted = input2.urgent ? urgentSteps(graph, input2.earlier, cib) : withoutUnsafeRecoveries(graph, work)
   if (input2.urgent &&
     !input2.startingUp &&
     !pairs(wanted).some(([id, s]) => id >= 0 && !same(s.deed, Passes$({ kind: 'Passes' })))) {

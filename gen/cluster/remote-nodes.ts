@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '9c344acf42548821f0345c6d46151deeca6147578289f74f178d0481148acd29',
+  hash: '38ead86a1d8913a1cf2b3bc340168443a2a5592dfb6a9441757108f15e728e04',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

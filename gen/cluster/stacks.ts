@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '995470937da32854728a04c9fe651cf270b3a8dada8f7eda5a0c9f775b45ce79',
+  hash: '021a8228c9e664f366bfd1075abc7630119070522b32e5d4f62891aac8738ade',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -415,7 +415,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
  * scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
  * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:175)
  */
-export function withoutDoubtfulStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
+export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   const policy = work.options.policy
   if (work.options.quorate || !(policy === 'Freeze' || policy === 'DemoteAll')) {
     return steps

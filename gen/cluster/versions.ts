@@ -267,7 +267,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: 'eb0517f5bcc68358e869e89b6df7c2c2983dc9d4a51020a5b32d9cf3a479e22b',
+  hash: '7fd418e58239c0b558f91e4e4b9b3fd0ca6bdd3266f64437dd9cda7ef1281530',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -48,14 +48,19 @@ export function predictTransition(before2: Situation, fencer: Fencer): Predicted
   const planned = planTransition(idleInput(before2.cib))
   const plan = planWith(planned.steps, planned.transition.work)
   const result = executePlan(before2, plan, fencer)
-  const replans = size(planned.replans) !== 0 ||
+  return PredictedTransition$({ plan, result, continues: plansAgain(planned.replans, before2, result) })
+}
+
+/** spec/survival/dry-run.mu:21 */
+export function plansAgain(replans: List<Replan>, before2: Situation, result: Round): boolean {
+  return size(replans) !== 0 ||
+    causesEvent(before2, result) ||
     result.done.items.some(action => size(replansOf(action, before2, result.at)) !== 0)
-  return PredictedTransition$({ plan, result, continues: replans || causesEvent(before2, result) })
 }
 
 /**
  * Whether something has failed, an agent has changed a promotion score, or a node has left.
- * (spec/survival/dry-run.mu:23)
+ * (spec/survival/dry-run.mu:27)
  */
 export function causesEvent(before2: Situation, result: Round): boolean {
   return size(result.failed) !== 0 ||
@@ -72,7 +77,7 @@ export function causesEvent(before2: Situation, result: Round): boolean {
 
 /**
  * Asks the planner about a successful action, given the states before and after its transition.
- * (spec/survival/dry-run.mu:31)
+ * (spec/survival/dry-run.mu:35)
  */
 export function replansOf(action: Deed, before2: Situation, after: Situation): List<Replan> {
   if (action.kind === 'Runs') {

@@ -24,7 +24,7 @@ use cluster/rejoining: probingBeforeUnfencing, stoppingSurvivorsFirst, unfencing
 use cluster/remote-grace: asLastReported, independentOf
 use cluster/shutdown-locks: ShutdownLocks, locksAfter, locksInForce, withLocks
 use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fencesAwayFailure, probedResource,
-  promotingAfterProbes, stopsSurplusInstance, taskOf, withoutDoubtfulStarts
+  promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, fencingMembersFirst, handsOver,
   handsOverByFencing, urgentSteps, withoutStartupFencing, withoutWaitingStarts
 use cluster/versions: gateProtocol, protocolVersion, unfencingProtocol
@@ -110,7 +110,7 @@ fn planTransition(input: PlanInput): TransitionPlan {
     }
   }
   // Only a lost ticket is urgent. Otherwise, a failed probe is no reason for a start without quorum.
-  let wanted = if input.urgent then urgentSteps(graph, input.earlier, cib) else withoutDoubtfulStarts(graph, work)
+  let wanted = if input.urgent then urgentSteps(graph, input.earlier, cib) else withoutUnsafeRecoveries(graph, work)
   if input.urgent and not input.startingUp and no id, s in wanted: id >= 0 and s.command != PseudoAction {
     return plan with {
       replans: [ReplanAfterActions("nothing is urgent, so the aborted transition keeps its notifications")]

@@ -172,7 +172,7 @@ fn isPseudoOrPostNotification(step: Step): bool = match step.command {
 /// Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze` or `demote`. The
 /// scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
 /// on an unfenced node outside the partition, so it is only stopped.
-fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState): map<int, Step> {
+fn withoutUnsafeRecoveries(steps: map<int, Step>, work: SchedulerState): map<int, Step> {
   let policy = work.options.noQuorumPolicy
   if work.options.quorate or not (policy == Freeze or policy == DemoteAll) { return steps }
   return

@@ -15,9 +15,13 @@ fn predictTransition(before: ClusterState, fencer: Fencer): PredictedTransition 
   let planned = planTransition(idleInput(before.cib))
   let plan = planWith(planned.steps, planned.transition.work)
   let result = executePlan(before, plan, fencer)
-  let replans = planned.replans != [] or exists action in result.done: replansOf(action, before, result.cluster) != []
-  return PredictedTransition(plan: plan, result: result, continues: replans or causesEvent(before, result))
+  return PredictedTransition(plan: plan, result: result, continues: plansAgain(planned.replans, before, result))
 }
+
+fn plansAgain(replans: list<Replan>, before: ClusterState, result: TransitionResult): bool =
+  replans != []
+    or causesEvent(before, result)
+    or exists action in result.done: replansOf(action, before, result.cluster) != []
 
 /// Whether something has failed, an agent has changed a promotion score, or a node has left.
 fn causesEvent(before: ClusterState, result: TransitionResult): bool =

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { generatedFiles } from '../emit/files.ts'
-import { parseAliases, shippedAliases } from '../lang/aliases.ts'
+import { currentName, parseAliases, shippedAliases } from '../lang/aliases.ts'
 import { elaborated } from '../lang/check-parsed.ts'
 import type { TProgram } from '../lang/typed.ts'
 import {
@@ -27,6 +27,8 @@ const withdrawn: Readonly<Record<string, readonly string[]>> = {
   'cluster/attributes': ['WithdrawUpdate', 'WithdrawUpdateShape'],
   // This module is internal, and the fencer now always reads the metadata.
   'cluster/fence-devices': ['needsMetadata'],
+  // This module is internal, and the model with this CIB has a generated successor.
+  'cluster/models/settling': ['promotedByLocation'],
   'cluster/outcomes': [
     'replaces',
     'inheriting',
@@ -76,10 +78,11 @@ test('every export and model of the last release still exists', { timeout: minut
   const program = (await loadSources(released)).program as TProgram
   const before = generatedFiles(program)
   const now = (file: string): string => readFileSync(path.join(packageRoot(), 'gen', file), 'utf8')
-  const { modules } = shippedAliases()
+  const { modules, names } = shippedAliases()
   const library = new Set([...modules.keys(), ...modules.values()])
   const lost = released.flatMap(({ module }) => {
-    const isInternal = !library.has(module) && existsSync(path.join(shippedFolder(), `${module}.mu`))
+    const isInternal =
+      !library.has(module) && (names.has(module) || existsSync(path.join(shippedFolder(), `${module}.mu`)))
     if (isInternal || !before.has(`${module}.ts`)) return []
     const kept = new Set(exportsOf(`library/${module}.ts`, now))
     return exportsOf(`${module}.ts`, file => before.get(file) ?? '').flatMap(name =>
@@ -88,7 +91,7 @@ test('every export and model of the last release still exists', { timeout: minut
   })
   expect(lost).toEqual([])
   const models = modelsOf((await loadSpecs(shippedFolder())).program as TProgram)
-  expect([...modelsOf(program).keys()].filter(name => !models.has(name))).toEqual([])
+  expect([...modelsOf(program).keys()].filter(name => !models.has(name) && !models.has(currentName(name)))).toEqual([])
 })
 
 test('the shipped specs use no alias and no serialised name, and hide no alias', { timeout: minutes }, async () => {

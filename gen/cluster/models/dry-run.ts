@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'de6b77054f42468d0db9abeccdff99ef49548ebb81bf190a84e7ff03a3c76894',
+  hash: 'c00e25039e069768d197e12cb0a970d27c9bb1a1f4c1ca10bb675c8f5fd3d948',
   config: settings.fields,
   phases: [],
   state: rules.state,

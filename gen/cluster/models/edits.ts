@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '16d182352a7d2d6e84687e563f7dcfc107104c8ed54b1be6c8a0af9fad0df61c',
+  hash: '8a44016a89abc669669f596d7cb72ec612a3a267c5b0d6c8560fa18ae42ce512',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '90069ef6d423a3794ceae6cb08b71b176676ceaf029ee9b5b6fa31df60e2b965',
+  hash: '98b4d7ae2543258a1e2c34161f2a46bc4b5deb240f960c02693a76bc16640b7e',
   config: settings.fields,
   phases: [],
   state: rules.state,

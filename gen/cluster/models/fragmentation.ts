@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '9f9907dbe19e733f01593e9b84747d861d90e498537f18dd158a17af34ed4c54',
+  hash: '5fc49396c22b646d829d91eea585d5f273d2d8a3018a7841ed74bb9137c63553',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '9c7e4e6c4811db83d8903cfd8eaa7eaf10188f6b40cb899026514944fc3d93c2',
+  hash: '1c69d6343d86c1e1639f1db8c7946964f2a66289ce0513cb3eb742b4419a39ff',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -554,7 +554,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'd59826686eb7c36c6ffa43b9049e84ab1be5cf8f121867529dd96a5540c86cac',
+  hash: 'a85f300c631a859e1d0f898a58287260434b9225c40fec8e79109ad6a30d12cb',
   config: settings.fields,
   phases: [],
   state: rules.state,

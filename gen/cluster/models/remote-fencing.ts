@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'c826997b8445686f16c98553796dcf2b65438d16c62bdaffc0a704039c7772c9',
+  hash: '4f8ad200664ec4f692c2cb4ef802f3c1cd35652a11a9cee7d37c32a56c051d49',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '3a5309b91a3c23373eac57b9541be3f6d7273caaee5088cd61ef166f2ad96b0a',
+  hash: 'abb07626d6cb1bdf2803087c93b9c5a687745f9750bd4fc39b05bcfd063fe34d',
   config: settings.fields,
   phases: [],
   state: rules.state,

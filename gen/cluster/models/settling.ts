@@ -391,7 +391,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '5c77635e837f4f441337357db12f5c07e0e16e64379dffc05709e19cce3453b6',
+  hash: 'defe207d41d2461b6f0365a6724157ff50b49a86e710b54b01561d5f276c85fb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -145,7 +145,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '2627c961c3efeb6df2b47f723812f26326b4f8f5bf95f206cdbd861dfc8fb4f1',
+  hash: '4e9cb5b7811a69824a6107aa14339161e5168ca6e5e9de8de1cc138d7aeef583',
   config: settings.fields,
   phases: [],
   state: rules.state,

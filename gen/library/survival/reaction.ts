@@ -1,6 +1,9 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../../survival/reaction.ts'
+export { causesTransition } from '../../survival/released.ts'
+export { firstPartOf } from '../../survival/released.ts'
+export { leavesRoleVacant } from '../../survival/released.ts'
 export { applyUnfencing as admitted } from '../../survival/reaction.ts'
 export { applyFailure as broke } from '../../survival/reaction.ts'
 export { executePlan as carriedOut } from '../../survival/reaction.ts'

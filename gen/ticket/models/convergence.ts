@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: '46a9e9dafad117c219f9802a1c2330e3fb7c1b9164167ceea243a119711c69a0',
+  hash: 'b2414745223e7842f9d5753673b5900d83bba4156c6d19b8fac307f700d88dee',
   config: settings.fields,
   phases: [],
   state: rules.state,

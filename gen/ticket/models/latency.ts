@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '758b79b90ba89cac0fcad4a73f102825bb1b7317edd60f99a7eed10fb24453b5',
+  hash: 'c879a220b96fe12ce7d7180cf871171494e67103b841b2fd8ee79e325c006572',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'fda8c69fb13fcab20f99bcf94f76171f73db3607ef68e15c59763c690b8954b4',
+  hash: 'b5be3e17f0e92839adecb206574072cc127b7377ad7c9055508294bf8d13df2a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -200,6 +200,6 @@ mutant IgnoresDigests of Controller on ReplicasDiverge {
 
 /// A frozen partition recovers a resource whose probe has failed.
 mutant RecoversFailedProbe of Controller on FrozenProbe {
-  change `withoutDoubtfulStarts(graph, work)` to `graph`
+  change `withoutUnsafeRecoveries(graph, work)` to `graph`
   caught by nothingRefused
 }

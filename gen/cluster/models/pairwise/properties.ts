@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '94052b7738fb539b70feb184f3ec2d3396b4726c3ea044dd568ab8cb09e2bed4',
+  hash: 'e52404474445f0f1acb40782bd173df81bcfb8ceec7c4b9c21e0b9736850767d',
   config: settings.fields,
   phases: [],
   state: rules.state,

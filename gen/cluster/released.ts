@@ -1,0 +1,55 @@
+// Written by `npm run gen` from spec/cluster/released.mu. Do not edit.
+
+import type { SortedMap } from '../../src/core/value.ts'
+import { type Step, withoutUnsafeRecoveries } from '../cluster/steps.ts'
+import type { Work_ } from '../policy/state.ts'
+
+/**
+ * Released names of the library that Muster itself does not use. spec/aliases.txt offers them in their former modules.
+ */
+
+/** From this version on, a recovery waits for a resource with the opposite ticket constraint. */
+export const oppositesProtocol: number = 5
+
+/** From this version on, a partial transition does not repeat its notifications while it waits for fencing. */
+export const notifiesOnceProtocol: number = 6
+
+/**
+ * From this version on, a reload that a migration has replaced follows once the resource is stopped on the source.
+ */
+export const reloadFollowsProtocol: number = 6
+
+/**
+ * From this version on, a starting cluster fences a member for a lost ticket without waiting for the fencing of absent nodes.
+ */
+export const membersFirstProtocol: number = 6
+
+/**
+ * From this version on, a transition follows the fencing of a node that ran a resource with the opposite ticket constraint.
+ */
+export const fencedOppositeProtocol: number = 6
+
+/** From this version on, a failed probe does not lead to a start without quorum under `no-quorum-policy=demote`. */
+export const demotedProbeProtocol: number = 6
+
+/**
+ * From this version on, no transition follows the recovery of a failed promotion if another instance has taken the role.
+ */
+export const keepsPromotedProtocol: number = 7
+
+/**
+ * From this version on, a promotion that keeps failing is repeated after growing pauses, also without a promotion score.
+ */
+export const backOffProtocol: number = 8
+
+/** From this version on, a failure expires at the end of its `failure-timeout`, rather than at the next tick. */
+export const timelyExpiryProtocol: number = 8
+
+/** spec/cluster/released.mu:25 */
+export function withoutDoubtfulStarts(
+  steps: SortedMap<number, Step>,
+  work: Work_,
+  demoting: boolean,
+): SortedMap<number, Step> {
+  return work.options.policy === 'DemoteAll' && !demoting ? steps : withoutUnsafeRecoveries(steps, work)
+}

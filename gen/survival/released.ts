@@ -1,0 +1,31 @@
+// Written by `npm run gen` from spec/survival/released.mu. Do not edit.
+
+import { alter, keepKeys, keysOf } from '../../src/core/ops.ts'
+import { idleInput, planTransition } from '../cluster/planner.ts'
+import { type Deed, isOfPromotable, startsBesidePromoted } from '../cluster/steps.ts'
+import type { Cib } from '../policy/cib.ts'
+import type { Work_ } from '../policy/state.ts'
+import { plansAgain } from '../survival/dry-run.ts'
+import type { Plan, Round } from '../survival/reaction.ts'
+
+/**
+ * Released names of `survival/reaction` that Muster itself does not use. They ask the planner, as `survival/dry-run` does.
+ */
+
+/**
+ * The part of the scheduler's plan for `cib` that the controller executes before it plans again.
+ * (spec/survival/released.mu:11)
+ */
+export function firstPartOf(plan: Plan, cib: Cib): Plan {
+  return alter(plan, { steps: keepKeys(plan.steps, keysOf(planTransition(idleInput(cib)).steps)) })
+}
+
+/** spec/survival/released.mu:14 */
+export function causesTransition(before2: Cib, result: Round): boolean {
+  return plansAgain(planTransition(idleInput(before2)).replans, alter(result.at, { cib: before2 }), result)
+}
+
+/** spec/survival/released.mu:17 */
+export function leavesRoleVacant(start: Deed, work: Work_): boolean {
+  return isOfPromotable(start, work) && !startsBesidePromoted(start, work)
+}
