@@ -3,7 +3,7 @@ import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { generatedFiles } from '../emit/files.ts'
-import { currentName, parseAliases, shippedAliases } from '../lang/aliases.ts'
+import { parseAliases, shippedAliases } from '../lang/aliases.ts'
 import { elaborated } from '../lang/check-parsed.ts'
 import type { TProgram } from '../lang/typed.ts'
 import {
@@ -91,7 +91,7 @@ test('every export and model of the last release still exists', { timeout: minut
   })
   expect(lost).toEqual([])
   const models = modelsOf((await loadSpecs(shippedFolder())).program as TProgram)
-  expect([...modelsOf(program).keys()].filter(name => !models.has(name) && !models.has(currentName(name)))).toEqual([])
+  expect([...modelsOf(program).keys()].filter(name => !models.has(name))).toEqual([])
 })
 
 test('the shipped specs use no alias and no serialised name, and hide no alias', { timeout: minutes }, async () => {
