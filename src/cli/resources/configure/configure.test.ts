@@ -162,6 +162,12 @@ test('a group or clone can be taken apart', async () => {
   await refused('resource group other web', 'web is already in shop')
 })
 
+test('a clone is not taken apart while DRBD bans an outdated copy', async () => {
+  await done('resource clone site --promotable')
+  await done('constraint location site-clone alpha --score -INFINITY --id drbd-fence-by-handler-r0-site-clone')
+  await refused('resource unclone site', 'bans an outdated copy')
+})
+
 test('a resource that does not stop is not deleted', async () => {
   await done('maintenance on')
   await refused('resource delete web', 'use --no-stop')
