@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: 'de085e70449b3fcb9e5d394c0553e3793aac68c34cfaa7457ddbb0d722b3e026',
+  hash: '6fc149f0ceb4b921e317656f55b4cebce7c6c1e7888ecdf2f3c365f1a5851ca7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '09f9318d38bb2562be44740f95952a165df40d614b249b3f16c5fba5619417c0',
+  hash: '5e3658d8d2669194657ff21327c533e0339907ec23d7896c5983a9773e67ffb4',
   config: settings.fields,
   phases: [],
   state: rules.state,

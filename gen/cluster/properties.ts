@@ -58,6 +58,7 @@ import {
   ServingShape,
 } from '../cluster/messages.ts'
 import { type Revision, RevisionShape } from '../cluster/revisions.ts'
+import { type Unrecorded, UnrecordedShape } from '../totem/recording.ts'
 import { type Ring, RingShape } from '../totem/types.ts'
 
 /**
@@ -93,39 +94,39 @@ const { round, valueAt } = partialOps(file)
 
 /**
  * A role of a resource. A promoted instance has both roles. Resources of two sites share a name only if they depend on one ticket.
- * (spec/cluster/properties.mu:36)
+ * (spec/cluster/properties.mu:37)
  */
 export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
 
 /**
  * A resource has taken a role on the emitting machine. `most` is 1 for a primitive, and otherwise `clone-max` or `promoted-max`.
- * (spec/cluster/properties.mu:40)
+ * (spec/cluster/properties.mu:41)
  */
 export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
 
-/** spec/cluster/properties.mu:41 */
+/** spec/cluster/properties.mu:42 */
 export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
 
 /**
  * A machine loses its power; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
- * (spec/cluster/properties.mu:43)
+ * (spec/cluster/properties.mu:44)
  */
 export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:44 */
+/** spec/cluster/properties.mu:45 */
 export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
 
 /**
  * The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
  * operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
- * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:80)
+ * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:81)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/cluster/properties.mu:81 */
+/** spec/cluster/properties.mu:82 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/cluster/properties.mu:82 */
+/** spec/cluster/properties.mu:83 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -133,34 +134,34 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/cluster/properties.mu:83 */
+/** spec/cluster/properties.mu:84 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/cluster/properties.mu:85)
+ * (spec/cluster/properties.mu:86)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
  * Fabric devices have cut all paths of a machine to its storage, or have restored one. The machine keeps running. `clean`: it has
- * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:126)
+ * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:128)
  */
 export type Isolated = Rec & { readonly kind: 'Isolated'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:127 */
+/** spec/cluster/properties.mu:129 */
 export type Reconnected = Rec & { readonly kind: 'Reconnected'; readonly machine: NodeId; readonly clean: boolean }
 
 /**
  * A ring without a majority unfences one of its members, which may undo a concurrent fencing by the other nodes. `once` still applies.
- * (spec/cluster/properties.mu:129)
+ * (spec/cluster/properties.mu:131)
  */
 export type Contested = Rec & { readonly kind: 'Contested'; readonly machine: NodeId }
 
 /**
  * The faults ended long enough ago, there is quorum, and some member can fence each lost node. `runnable` gives the number of
  * instances that the CIB and the fail counts allow on the nodes that are up. `idle`: only recurring monitors run, and no transition is
- * open. (spec/cluster/properties.mu:212)
+ * open. (spec/cluster/properties.mu:214)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -170,7 +171,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/cluster/properties.mu:224)
+ * (spec/cluster/properties.mu:226)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -178,7 +179,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/cluster/properties.mu:225 */
+/** spec/cluster/properties.mu:227 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -300,12 +301,12 @@ export const PromotedByScoreShape: RecordShape = {
   fields: [{ name: 'resource', shape: { kind: 'text' } }],
 }
 
-/** spec/cluster/properties.mu:46 */
+/** spec/cluster/properties.mu:47 */
 export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
   return get(active, role) ?? emptySet<NodeId>()
 }
 
-/** spec/cluster/properties.mu:47 */
+/** spec/cluster/properties.mu:48 */
 export function activated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   role: Role,
@@ -317,7 +318,7 @@ export function activated(
   )
 }
 
-/** spec/cluster/properties.mu:49 */
+/** spec/cluster/properties.mu:50 */
 export function deactivated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   roles: SortedSet<Role>,
@@ -333,12 +334,12 @@ export function deactivated(
   )
 }
 
-/** spec/cluster/properties.mu:52 */
+/** spec/cluster/properties.mu:53 */
 export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/cluster/properties.mu:214 */
+/** spec/cluster/properties.mu:216 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -385,26 +386,26 @@ function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:58 */
+/** spec/cluster/properties.mu:59 */
 function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, activated(state.active, role, node))
   x.assert(1, 'once', withinLimit(state.active, role, most))
 }
 
-/** spec/cluster/properties.mu:62 */
+/** spec/cluster/properties.mu:63 */
 function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
 }
 
-/** spec/cluster/properties.mu:65 */
+/** spec/cluster/properties.mu:66 */
 function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
 }
 
-/** spec/cluster/properties.mu:66 */
+/** spec/cluster/properties.mu:67 */
 function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
   const { state } = x
   x.assert(4, 'recovers', recovered(state.active, runnable, idle))
@@ -417,11 +418,11 @@ const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
 }
 
 const sitesOfActiveOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 59, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
-  /* 1 */ { kind: 'assert', file, line: 60, column: 18, text: 'withinLimit(active, role, most)' },
-  /* 2 */ { kind: 'assign', file, line: 63, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 65, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
-  /* 4 */ { kind: 'assert', file, line: 66, column: 59, text: 'recovered(active, runnable, idle)' },
+  /* 0 */ { kind: 'assign', file, line: 60, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 61, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 66, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 67, column: 59, text: 'recovered(active, runnable, idle)' },
 ]
 
 const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
@@ -437,12 +438,12 @@ const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
   draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:54 */
+/** spec/cluster/properties.mu:55 */
 export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'cluster/properties',
-  hash: 'fd57bee7dd1f5ba572bce38259b84c1637c704a06ff9ae8a2ac38560b8fe8f60',
+  hash: '56d18ffd60666599035eb36856217809ed0896c1ccc9828b6df8e883197407aa',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -492,12 +493,12 @@ function reactOfSoundPlans(name: string): Reaction<SoundPlansWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:71 */
+/** spec/cluster/properties.mu:72 */
 function onActivationRefused(x: SoundPlansWork, node: NodeId): void {
   x.assert(0, 'nothingRefused', false)
 }
 
-/** spec/cluster/properties.mu:72 */
+/** spec/cluster/properties.mu:73 */
 function onPlansDiffer(x: SoundPlansWork, node: NodeId): void {
   x.assert(1, 'samePlans', false)
 }
@@ -509,8 +510,8 @@ const settingsOfSoundPlans: Settings<SoundPlansConfig> = {
 }
 
 const sitesOfSoundPlans: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 71, column: 57, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 72, column: 46, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 72, column: 57, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 73, column: 46, text: 'false' },
 ]
 
 const rulesOfSoundPlans: Rules<SoundPlansConfig, SoundPlansState> = {
@@ -522,13 +523,13 @@ const rulesOfSoundPlans: Rules<SoundPlansConfig, SoundPlansState> = {
 
 /**
  * The gate and the comparison of digests would hide the faults of a plan. This monitor reports them.
- * (spec/cluster/properties.mu:70)
+ * (spec/cluster/properties.mu:71)
  */
 export const SoundPlans: Machine<SoundPlansConfig, SoundPlansState> = {
   kind: 'monitor',
   name: 'SoundPlans',
   module: 'cluster/properties',
-  hash: 'c5ded2615cd744dbf565b7a2c621bfb43cc15b0eea3d87c7d8f58e1186275d1e',
+  hash: '021722d539260516bf91d6373efd88618544a680324e0d6626b0cd0af94b29e9',
   config: settingsOfSoundPlans.fields,
   phases: [],
   state: rulesOfSoundPlans.state,
@@ -587,28 +588,29 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .with('Acknowledged', () => (x, { body, at }) => onAcknowledged(x, body as Acknowledged, at))
     .with('Superseded', () => (x, { body, at }) => onSuperseded(x, body as Superseded, at))
     .with('InForce', () => (x, { body, at }) => onInForce(x, body as InForce, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:109 */
+/** spec/cluster/properties.mu:110 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/cluster/properties.mu:110 */
+/** spec/cluster/properties.mu:111 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/cluster/properties.mu:111 */
+/** spec/cluster/properties.mu:112 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/cluster/properties.mu:112 */
+/** spec/cluster/properties.mu:113 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -617,7 +619,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/cluster/properties.mu:117 */
+/** spec/cluster/properties.mu:118 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -627,13 +629,18 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/cluster/properties.mu:94 */
+/** spec/cluster/properties.mu:121 */
+function onUnrecorded(x: ChangesKeptWork, node: NodeId): void {
+  x.ignore('`lacks` allows for unknown revisions')
+}
+
+/** spec/cluster/properties.mu:95 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '97:5')
-    at2 = valueAt(state.parents, at2, '98:13')
+    round(turn, 1000000, '98:5')
+    at2 = valueAt(state.parents, at2, '99:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -641,7 +648,7 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
 
 /**
  * Whether a revision provably lacks one of these changes. Its ancestors may be unknown, if a trace omits the nodes that made them.
- * (spec/cluster/properties.mu:104)
+ * (spec/cluster/properties.mu:105)
  */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
@@ -658,13 +665,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 109, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 110, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 111, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 113, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 114, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 115, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 118, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 110, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 111, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 112, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 114, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 115, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 116, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 119, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -678,18 +685,18 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:87 */
+/** spec/cluster/properties.mu:88 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'cluster/properties',
-  hash: '1131b69167f6014fe6815b90e771c97ffe31550dba1c9ebf09d01be4fd16751c',
+  hash: 'b3ec974f281eac5938b6142db2f48d34f4379a6ba4b7a488929691e9b73062b6',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
   timers: [],
   receives: [],
-  hears: [QuorumsIntersectShape, RevisedShape, AcknowledgedShape, SupersededShape, InForceShape],
+  hears: [QuorumsIntersectShape, RevisedShape, AcknowledgedShape, SupersededShape, InForceShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfChangesKept,
@@ -758,7 +765,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:141 */
+/** spec/cluster/properties.mu:143 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -777,7 +784,7 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/cluster/properties.mu:146 */
+/** spec/cluster/properties.mu:148 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
@@ -785,25 +792,25 @@ function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, 
   state.survivors = x.wrote(5, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:151 */
+/** spec/cluster/properties.mu:153 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(6, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:152 */
+/** spec/cluster/properties.mu:154 */
 function onIsolated(x: FencedIsOffWork, { machine }: Isolated, node: NodeId): void {
   const { state } = x
   state.isolated = x.wrote(7, union(state.isolated, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:153 */
+/** spec/cluster/properties.mu:155 */
 function onContested(x: FencedIsOffWork, { machine }: Contested, node: NodeId): void {
   const { state } = x
   state.survivors = x.wrote(8, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:156 */
+/** spec/cluster/properties.mu:158 */
 function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node: NodeId): void {
   const { state } = x
   x.assert(9, 'staysIsolated', clean || !has(state.confined, machine))
@@ -811,7 +818,7 @@ function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node
   state.confined = x.wrote(11, without(state.confined, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:161 */
+/** spec/cluster/properties.mu:163 */
 function onFencingOver(
   x: FencedIsOffWork,
   { node: target, action, done: done2, succeeded }: FencingOver,
@@ -829,7 +836,7 @@ function onFencingOver(
   )
 }
 
-/** spec/cluster/properties.mu:169 */
+/** spec/cluster/properties.mu:171 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(16, dropKeys(state.targets, setOf<NodeId>([node])))
@@ -843,24 +850,24 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 142, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 143, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 144, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 147, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 148, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 5 */ { kind: 'assign', file, line: 149, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 6 */ { kind: 'assign', file, line: 151, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 7 */ { kind: 'assign', file, line: 152, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
-  /* 8 */ { kind: 'assign', file, line: 154, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 9 */ { kind: 'assert', file, line: 157, column: 27, text: 'clean or machine not in confined' },
-  /* 10 */ { kind: 'assign', file, line: 158, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
-  /* 11 */ { kind: 'assign', file, line: 159, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 12 */ { kind: 'if', file, line: 163, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
-  /* 13 */ { kind: 'assert', file, line: 164, column: 25, text: 'target in isolated' },
-  /* 14 */ { kind: 'assign', file, line: 165, column: 7, text: 'confined := confined + { target }', field: 'confined' },
-  /* 15 */ { kind: 'assign', file, line: 167, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 16 */ { kind: 'assign', file, line: 170, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 17 */ { kind: 'assign', file, line: 171, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 144, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 145, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 146, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 149, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 150, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 151, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 153, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 154, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assign', file, line: 156, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 9 */ { kind: 'assert', file, line: 159, column: 27, text: 'clean or machine not in confined' },
+  /* 10 */ { kind: 'assign', file, line: 160, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 11 */ { kind: 'assign', file, line: 161, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 12 */ { kind: 'if', file, line: 165, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 13 */ { kind: 'assert', file, line: 166, column: 25, text: 'target in isolated' },
+  /* 14 */ { kind: 'assign', file, line: 167, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 15 */ { kind: 'assign', file, line: 169, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 172, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 17 */ { kind: 'assign', file, line: 173, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -884,12 +891,12 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:131 */
+/** spec/cluster/properties.mu:133 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'cluster/properties',
-  hash: '67b8b4d18e728ef00f0e271e5b40f768dd987a1cc43df7dbc8605dc5bca02e89',
+  hash: '7d4dbd3a5b6262371605b89418bafdcdf5f49aacba42f28c4b69d4bc1d049baa',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -963,7 +970,7 @@ function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:185 */
+/** spec/cluster/properties.mu:187 */
 function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
   const { state } = x
   if (x.asked(2, quorate && !has(state.departed, node))) {
@@ -971,12 +978,12 @@ function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void
   }
 }
 
-/** spec/cluster/properties.mu:188 */
+/** spec/cluster/properties.mu:190 */
 function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
   clear(x, machine)
 }
 
-/** spec/cluster/properties.mu:189 */
+/** spec/cluster/properties.mu:191 */
 function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
@@ -984,13 +991,13 @@ function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): v
   clear(x, node)
 }
 
-/** spec/cluster/properties.mu:194 */
+/** spec/cluster/properties.mu:196 */
 function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
   const { state } = x
   state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:199 */
+/** spec/cluster/properties.mu:201 */
 function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
   const { state } = x
   state.unreset = x.wrote(
@@ -1003,13 +1010,13 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
   )
 }
 
-/** spec/cluster/properties.mu:202 */
+/** spec/cluster/properties.mu:204 */
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '203:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '205:48'), target))
 }
 
-/** spec/cluster/properties.mu:195 */
+/** spec/cluster/properties.mu:197 */
 function clear(x: ResetInTimeWork, machine: NodeId): void {
   const { state } = x
   state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
@@ -1023,15 +1030,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 196, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 197, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 186, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 186, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 190, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 191, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 194, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 200, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 203, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 198, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 199, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 188, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 188, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 192, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 193, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 196, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 202, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 205, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -1051,13 +1058,13 @@ const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
 
 /**
  * Checks that a node has been reset when it counts as fenced by its watchdog. The reset may precede the wait for it, and a node that
- * has shut down without active resources needs no reset. (spec/cluster/properties.mu:177)
+ * has shut down without active resources needs no reset. (spec/cluster/properties.mu:179)
  */
 export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
   name: 'ResetInTime',
   module: 'cluster/properties',
-  hash: '260d579ca394d189e0315638fd8555fa9cb70b5fd027c6b861161f0d8cccad21',
+  hash: 'd51c3a0170554dbb04dfbbf62198474eca1b806ea6a95c2617809026068a2c78',
   config: settingsOfResetInTime.fields,
   phases: [],
   state: rulesOfResetInTime.state,
@@ -1118,7 +1125,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:231 */
+/** spec/cluster/properties.mu:233 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -1127,13 +1134,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/cluster/properties.mu:234 */
+/** spec/cluster/properties.mu:236 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:235 */
+/** spec/cluster/properties.mu:237 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -1146,9 +1153,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 232, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 234, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 235, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 234, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 236, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 237, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -1164,12 +1171,12 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:227 */
+/** spec/cluster/properties.mu:229 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'cluster/properties',
-  hash: 'c4e8042de2c02fb76ae9e8a41daf76c372b58c68cbe39540d67a6801f985368a',
+  hash: 'cd4959ba684d971342db28fda780b05d61c91cd9dfbd43ac7ab3a2f747b08020',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

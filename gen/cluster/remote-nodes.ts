@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '38ead86a1d8913a1cf2b3bc340168443a2a5592dfb6a9441757108f15e728e04',
+  hash: 'c69a4f0e6033ae0b334d75a8d00d806f4d858b868cc1c1550e5d8a5455b4a871',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

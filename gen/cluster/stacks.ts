@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '021a8228c9e664f366bfd1075abc7630119070522b32e5d4f62891aac8738ade',
+  hash: '0c3002fd320ae7fef5e6031b9da42f6c5a16c16a97b967db871c2d4b1945536f',
   config: settings.fields,
   phases: [],
   state: rules.state,

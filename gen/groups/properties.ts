@@ -58,6 +58,7 @@ import {
   type ToGroup,
   ToGroupShape,
 } from '../groups/view-filter-messages.ts'
+import { type Unrecorded, UnrecordedShape } from '../totem/recording.ts'
 import { type Stamp, StampShape, type View, type ViewId, ViewIdShape, ViewShape } from '../totem/types.ts'
 
 /**
@@ -79,16 +80,16 @@ import { type Stamp, StampShape, type View, type ViewId, ViewIdShape, ViewShape 
 const file = 'spec/groups/properties.mu'
 const { int, valueAt } = partialOps(file)
 
-/** spec/groups/properties.mu:19 */
+/** spec/groups/properties.mu:20 */
 export type Member = Rec & { readonly node: NodeId; readonly incarnation: number }
 
-/** spec/groups/properties.mu:20 */
+/** spec/groups/properties.mu:21 */
 export type Message = Rec & { readonly from: NodeId; readonly body: string }
 
-/** The view and the company with which a node continues into a new view. (spec/groups/properties.mu:22) */
+/** The view and the company with which a node continues into a new view. (spec/groups/properties.mu:23) */
 export type Origin = Rec & { readonly view: ViewId; readonly along: SortedSet<NodeId> }
 
-/** spec/groups/properties.mu:23 */
+/** spec/groups/properties.mu:24 */
 export type Step = Rec & { readonly old: ViewId; readonly new: ViewId }
 
 export const MemberShape: RecordShape = {
@@ -125,14 +126,14 @@ const View$ = maker<View>('id', 'members', 'joined', 'left')
 const Origin$ = maker<Origin>('view', 'along')
 const Step$ = maker<Step>('old', 'new')
 
-/** spec/groups/properties.mu:25 */
+/** spec/groups/properties.mu:26 */
 export function isLater(a: ViewId, b: ViewId): boolean {
   return a.lineage.ring.seq > b.lineage.ring.seq ||
     same(a.lineage.ring, b.lineage.ring) &&
       (a.lineage.round > b.lineage.round || a.lineage.round === b.lineage.round && a.generation > b.generation)
 }
 
-/** spec/groups/properties.mu:201 */
+/** spec/groups/properties.mu:212 */
 export function follows(a: Stamp, b: Stamp): boolean {
   return a.ring.seq > b.ring.seq || same(a.ring, b.ring) && a.round > b.round
 }
@@ -152,6 +153,8 @@ export interface SynchronyState {
   readonly received: SortedMap<NodeId, List<Message>>
   /** The messages that were received in the old view, for each change from one view to another. */
   readonly closed: SortedMap<Step, List<Message>>
+  /** The nodes whose view may have been installed in a gap of their trace. */
+  readonly unknown: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -172,6 +175,7 @@ function freshOfSynchrony(): SynchronyState {
     evicted: emptyMap<Member, ViewId>(),
     received: emptyMap<NodeId, List<Message>>(),
     closed: emptyMap<Step, List<Message>>(),
+    unknown: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -189,6 +193,7 @@ function copyOfSynchrony(state: SynchronyState): Open<SynchronyState> {
     evicted: state.evicted,
     received: state.received,
     closed: state.closed,
+    unknown: state.unknown,
     armed: state.armed,
   }
 }
@@ -208,15 +213,16 @@ function reactOfSynchrony(name: string): Reaction<SynchronyWork> {
     .with('Received', () => (x, { body, at }) => onReceived(x, body as Received, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('Restarted', () => (x, { at }) => onRestarted(x, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .with('Returns', () => (x, { body, at }) => onReturns(x, body as Returns, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:47 */
+/** spec/groups/properties.mu:50 */
 function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): void {
   const { state } = x
   state.along = x.wrote(
-    23,
+    24,
     put(
       state.along,
       node,
@@ -225,26 +231,26 @@ function onCameAlong(x: SynchronyWork, { members }: CameAlong, node: NodeId): vo
   )
 }
 
-/** spec/groups/properties.mu:51 */
+/** spec/groups/properties.mu:54 */
 function onPublished(x: SynchronyWork, { event }: Published, node: NodeId): void {
   const { state } = x
   if (event.kind === 'Nodes') {
-    state.open = x.wrote(24, without(state.open, setOf<NodeId>([node])))
-    state.quorate = x.wrote(25, without(state.quorate, setOf<NodeId>([node])))
+    state.open = x.wrote(25, without(state.open, setOf<NodeId>([node])))
+    state.quorate = x.wrote(26, without(state.quorate, setOf<NodeId>([node])))
   } else if (event.kind === 'QuorumIs') {
     const { quorate: yes } = event
     state.quorate = x.wrote(
-      26,
+      27,
       yes ? union(state.quorate, setOf<NodeId>([node])) : without(state.quorate, setOf<NodeId>([node])),
     )
   } else if (event.kind === 'Blocks') {
-    state.open = x.wrote(27, without(state.open, setOf<NodeId>([node])))
+    state.open = x.wrote(28, without(state.open, setOf<NodeId>([node])))
   } else if (event.kind === 'Evicts') {
     const { view: winner } = event
-    state.open = x.wrote(28, without(state.open, setOf<NodeId>([node])))
-    if (x.asked(29, has(keysOf(state.last), node))) {
-      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '62:51').members, node, '62:51') })
-      state.evicted = x.wrote(30, put(state.evicted, key, winner.id))
+    state.open = x.wrote(29, without(state.open, setOf<NodeId>([node])))
+    if (x.asked(30, has(keysOf(state.last), node))) {
+      const key = Member$({ node, incarnation: valueAt(valueAt(state.last, node, '65:51').members, node, '65:51') })
+      state.evicted = x.wrote(31, put(state.evicted, key, winner.id))
     }
   } else {
     const { view } = event
@@ -252,23 +258,27 @@ function onPublished(x: SynchronyWork, { event }: Published, node: NodeId): void
   }
 }
 
-/** spec/groups/properties.mu:115 */
+/** spec/groups/properties.mu:119 */
 function onCast(x: SynchronyWork, { message }: Cast, node: NodeId): void {
   const { state } = x
   if (message.kind === 'App') {
-    x.assert(31, 'saysWhenOpen', has(state.open, node))
+    x.assert(32, 'saysWhenOpen', has(state.open, node))
   } else {
     x.ignore('the message belongs to the exchange')
   }
 }
 
-/** spec/groups/properties.mu:125 */
+/** spec/groups/properties.mu:129 */
 function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Received, node: NodeId): void {
   const { state } = x
-  x.assert(32, 'receivesWhenOpen', has(state.open, node))
-  x.assert(33, 'inItsView', given(get(state.last, node), it => it === null ? false : same(it.id, view)))
-  state.received = x.wrote(
+  x.assert(33, 'receivesWhenOpen', has(state.open, node))
+  x.assert(
     34,
+    'inItsView',
+    given(get(state.last, node), it => it === null ? has(state.unknown, node) : same(it.id, view)),
+  )
+  state.received = x.wrote(
+    35,
     put(
       state.received,
       node,
@@ -277,26 +287,35 @@ function onReceived(x: SynchronyWork, { view, body: body2, from: from2 }: Receiv
   )
 }
 
-/** spec/groups/properties.mu:136 */
+/** spec/groups/properties.mu:140 */
 function onCrash(x: SynchronyWork, node: NodeId): void {
   const { state } = x
-  state.quorate = x.wrote(35, without(state.quorate, setOf<NodeId>([node])))
+  state.quorate = x.wrote(36, without(state.quorate, setOf<NodeId>([node])))
   forget(x, node)
 }
 
-/** spec/groups/properties.mu:140 */
+/** spec/groups/properties.mu:144 */
 function onRestarted(x: SynchronyWork, node: NodeId): void {
   forget(x, node)
 }
 
+/** spec/groups/properties.mu:145 */
+function onUnrecorded(x: SynchronyWork, node: NodeId): void {
+  const { state } = x
+  forget(x, node)
+  state.unknown = x.wrote(37, union(state.unknown, setOf<NodeId>([node])))
+  state.open = x.wrote(38, union(state.open, setOf<NodeId>([node])))
+  state.quorate = x.wrote(39, union(state.quorate, setOf<NodeId>([node])))
+}
+
 /**
  * A process that rejoins has the state of that view, and only itself as company.
- * (spec/groups/properties.mu:142)
+ * (spec/groups/properties.mu:152)
  */
 function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(
-    36,
+    40,
     put(
       state.last,
       node,
@@ -309,11 +328,11 @@ function onReturns(x: SynchronyWork, { known: view }: Returns, node: NodeId): vo
         }),
     ),
   )
-  state.along = x.wrote(37, put(state.along, node, setOf<NodeId>([node])))
-  state.received = x.wrote(38, put(state.received, node, List.of<Message>()))
+  state.along = x.wrote(41, put(state.along, node, setOf<NodeId>([node])))
+  state.received = x.wrote(42, put(state.received, node, List.of<Message>()))
 }
 
-/** spec/groups/properties.mu:69 */
+/** spec/groups/properties.mu:72 */
 function install(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
   x.assert(0, 'oneView', same(get(state.views, view.id) ?? view, view))
@@ -325,7 +344,7 @@ function install(x: SynchronyWork, node: NodeId, view: View): void {
     'joinedClean',
     view.joined.items.every(
       n => given(
-        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '78:55') })),
+        get(state.dirty, Member$({ node: n, incarnation: valueAt(view.members, n, '81:55') })),
         it => it === null ? true : same(it, view.id) || isLater(it, view.id),
       )
     ),
@@ -341,44 +360,45 @@ function install(x: SynchronyWork, node: NodeId, view: View): void {
     ),
   )
   x.assert(5, 'overlaps', view.id.generation === 1 || !subset(keysOf(view.members), view.joined))
-  if (x.asked(6, !has(view.joined, node))) {
+  if (x.asked(6, !has(union(view.joined, state.unknown), node))) {
     checkContinuation(x, node, view)
   }
-  const me = Member$({ node, incarnation: valueAt(view.members, node, '91:46') })
-  state.dirty = x.wrote(7, put(state.dirty, me, get(state.dirty, me) ?? view.id))
-  state.last = x.wrote(8, put(state.last, node, view))
-  state.along = x.wrote(9, put(state.along, node, keysOf(view.members)))
-  state.received = x.wrote(10, put(state.received, node, List.of<Message>()))
-  state.open = x.wrote(11, union(state.open, setOf<NodeId>([node])))
+  state.unknown = x.wrote(7, without(state.unknown, setOf<NodeId>([node])))
+  const me = Member$({ node, incarnation: valueAt(view.members, node, '95:46') })
+  state.dirty = x.wrote(8, put(state.dirty, me, get(state.dirty, me) ?? view.id))
+  state.last = x.wrote(9, put(state.last, node, view))
+  state.along = x.wrote(10, put(state.along, node, keysOf(view.members)))
+  state.received = x.wrote(11, put(state.received, node, List.of<Message>()))
+  state.open = x.wrote(12, union(state.open, setOf<NodeId>([node])))
 }
 
-/** spec/groups/properties.mu:99 */
+/** spec/groups/properties.mu:103 */
 function checkContinuation(x: SynchronyWork, node: NodeId, view: View): void {
   const { state } = x
-  x.assert(12, 'comesFromOne', has(keysOf(state.last), node))
-  if (!x.asked(13, has(keysOf(state.last), node))) return // the node has no previous view
-  const old = valueAt(state.last, node, '102:15').id
-  x.assert(14, 'rises', isLater(view.id, old))
-  const origin = Origin$({ view: old, along: valueAt(state.along, node, '106:43') })
-  x.assert(15, 'oneOrigin', same(get(state.origins, view.id) ?? origin, origin))
+  x.assert(13, 'comesFromOne', has(keysOf(state.last), node))
+  if (!x.asked(14, has(keysOf(state.last), node))) return // the node has no previous view
+  const old = valueAt(state.last, node, '106:15').id
+  x.assert(15, 'rises', isLater(view.id, old))
+  const origin = Origin$({ view: old, along: valueAt(state.along, node, '110:43') })
+  x.assert(16, 'oneOrigin', same(get(state.origins, view.id) ?? origin, origin))
   const key = view.id
-  state.origins = x.wrote(16, put(state.origins, key, origin))
+  state.origins = x.wrote(17, put(state.origins, key, origin))
   const step = Step$({ old, new: view.id })
   x.assert(
-    17,
+    18,
     'sameMessages',
-    same(get(state.closed, step) ?? valueAt(state.received, node, '111:47'), valueAt(state.received, node, '111:65')),
+    same(get(state.closed, step) ?? valueAt(state.received, node, '115:47'), valueAt(state.received, node, '115:65')),
   )
-  state.closed = x.wrote(18, put(state.closed, step, valueAt(state.received, node, '112:21')))
+  state.closed = x.wrote(19, put(state.closed, step, valueAt(state.received, node, '116:21')))
 }
 
-/** spec/groups/properties.mu:148 */
+/** spec/groups/properties.mu:158 */
 function forget(x: SynchronyWork, node: NodeId): void {
   const { state } = x
-  state.open = x.wrote(19, without(state.open, setOf<NodeId>([node])))
-  state.last = x.wrote(20, dropKeys(state.last, setOf<NodeId>([node])))
-  state.along = x.wrote(21, dropKeys(state.along, setOf<NodeId>([node])))
-  state.received = x.wrote(22, dropKeys(state.received, setOf<NodeId>([node])))
+  state.open = x.wrote(20, without(state.open, setOf<NodeId>([node])))
+  state.last = x.wrote(21, dropKeys(state.last, setOf<NodeId>([node])))
+  state.along = x.wrote(22, dropKeys(state.along, setOf<NodeId>([node])))
+  state.received = x.wrote(23, dropKeys(state.received, setOf<NodeId>([node])))
 }
 
 const settingsOfSynchrony: Settings<SynchronyConfig> = {
@@ -388,45 +408,49 @@ const settingsOfSynchrony: Settings<SynchronyConfig> = {
 }
 
 const sitesOfSynchrony: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 71, column: 21, text: 'get(views, view.id) ?? view == view' },
-  /* 1 */ { kind: 'assign', file, line: 72, column: 5, text: 'views[view.id] := view', field: 'views' },
-  /* 2 */ { kind: 'assert', file, line: 74, column: 21, text: 'node in quorate' },
-  /* 3 */ { kind: 'assert', file, line: 77, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
-  /* 4 */ { kind: 'assert', file, line: 83, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
-  /* 5 */ { kind: 'assert', file, line: 89, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
-  /* 6 */ { kind: 'if', file, line: 90, column: 8, text: 'node not in view.joined' },
-  /* 7 */ { kind: 'assign', file, line: 92, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
-  /* 8 */ { kind: 'assign', file, line: 93, column: 5, text: 'last[node] := view', field: 'last' },
-  /* 9 */ { kind: 'assign', file, line: 94, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
-  /* 10 */ { kind: 'assign', file, line: 95, column: 5, text: 'received[node] := []', field: 'received' },
-  /* 11 */ { kind: 'assign', file, line: 96, column: 5, text: 'open := open + { node }', field: 'open' },
-  /* 12 */ { kind: 'assert', file, line: 100, column: 26, text: 'node in keys(last)' },
-  /* 13 */ { kind: 'when', file, line: 101, column: 10, text: 'node in keys(last)', reason: 'the node has no previous view' },
-  /* 14 */ { kind: 'assert', file, line: 104, column: 19, text: 'isLater(view.id, old)' },
-  /* 15 */ { kind: 'assert', file, line: 107, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
-  /* 16 */ { kind: 'assign', file, line: 108, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
-  /* 17 */ { kind: 'assert', file, line: 111, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
-  /* 18 */ { kind: 'assign', file, line: 112, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
-  /* 19 */ { kind: 'assign', file, line: 149, column: 5, text: 'open := open - { node }', field: 'open' },
-  /* 20 */ { kind: 'assign', file, line: 150, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 21 */ { kind: 'assign', file, line: 151, column: 5, text: 'along := along - { node }', field: 'along' },
-  /* 22 */ { kind: 'assign', file, line: 152, column: 5, text: 'received := received - { node }', field: 'received' },
-  /* 23 */ { kind: 'assign', file, line: 48, column: 5, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
-  /* 24 */ { kind: 'assign', file, line: 54, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 25 */ { kind: 'assign', file, line: 55, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 26 */ { kind: 'assign', file, line: 57, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 27 */ { kind: 'assign', file, line: 58, column: 20, text: 'open := open - { node }', field: 'open' },
-  /* 28 */ { kind: 'assign', file, line: 60, column: 9, text: 'open := open - { node }', field: 'open' },
-  /* 29 */ { kind: 'if', file, line: 61, column: 12, text: 'node in keys(last)' },
-  /* 30 */ { kind: 'assign', file, line: 62, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
-  /* 31 */ { kind: 'assert', file, line: 119, column: 30, text: 'node in open' },
-  /* 32 */ { kind: 'assert', file, line: 127, column: 30, text: 'node in open' },
-  /* 33 */ { kind: 'assert', file, line: 129, column: 23, text: 'match get(last, node) { None => false Some(v) => v.id == view }' },
-  /* 34 */ { kind: 'assign', file, line: 133, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
-  /* 35 */ { kind: 'assign', file, line: 137, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 36 */ { kind: 'assign', file, line: 143, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
-  /* 37 */ { kind: 'assign', file, line: 144, column: 5, text: 'along[node] := { node }', field: 'along' },
-  /* 38 */ { kind: 'assign', file, line: 145, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 0 */ { kind: 'assert', file, line: 74, column: 21, text: 'get(views, view.id) ?? view == view' },
+  /* 1 */ { kind: 'assign', file, line: 75, column: 5, text: 'views[view.id] := view', field: 'views' },
+  /* 2 */ { kind: 'assert', file, line: 77, column: 21, text: 'node in quorate' },
+  /* 3 */ { kind: 'assert', file, line: 80, column: 7, text: 'forall n in view.joined: match get(dirty, Member(node: n, incarnation: view.members[n])) { None => true Some(since) => since == view.id or isLater(since, view.id) }' },
+  /* 4 */ { kind: 'assert', file, line: 86, column: 7, text: 'no n, i in view.members: match get(evicted, Member(node: n, incarnation: i)) { None => false Some(winner) => not isLater(winner, view.id) }' },
+  /* 5 */ { kind: 'assert', file, line: 92, column: 22, text: 'view.id.generation == 1 or not keys(view.members) subset view.joined' },
+  /* 6 */ { kind: 'if', file, line: 93, column: 8, text: 'node not in view.joined + unknown' },
+  /* 7 */ { kind: 'assign', file, line: 94, column: 5, text: 'unknown := unknown - { node }', field: 'unknown' },
+  /* 8 */ { kind: 'assign', file, line: 96, column: 5, text: 'dirty[me] := get(dirty, me) ?? view.id', field: 'dirty' },
+  /* 9 */ { kind: 'assign', file, line: 97, column: 5, text: 'last[node] := view', field: 'last' },
+  /* 10 */ { kind: 'assign', file, line: 98, column: 5, text: 'along[node] := keys(view.members)', field: 'along' },
+  /* 11 */ { kind: 'assign', file, line: 99, column: 5, text: 'received[node] := []', field: 'received' },
+  /* 12 */ { kind: 'assign', file, line: 100, column: 5, text: 'open := open + { node }', field: 'open' },
+  /* 13 */ { kind: 'assert', file, line: 104, column: 26, text: 'node in keys(last)' },
+  /* 14 */ { kind: 'when', file, line: 105, column: 10, text: 'node in keys(last)', reason: 'the node has no previous view' },
+  /* 15 */ { kind: 'assert', file, line: 108, column: 19, text: 'isLater(view.id, old)' },
+  /* 16 */ { kind: 'assert', file, line: 111, column: 23, text: 'get(origins, view.id) ?? origin == origin' },
+  /* 17 */ { kind: 'assign', file, line: 112, column: 5, text: 'origins[view.id] := origin', field: 'origins' },
+  /* 18 */ { kind: 'assert', file, line: 115, column: 26, text: 'get(closed, step) ?? received[node] == received[node]' },
+  /* 19 */ { kind: 'assign', file, line: 116, column: 5, text: 'closed[step] := received[node]', field: 'closed' },
+  /* 20 */ { kind: 'assign', file, line: 159, column: 5, text: 'open := open - { node }', field: 'open' },
+  /* 21 */ { kind: 'assign', file, line: 160, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 22 */ { kind: 'assign', file, line: 161, column: 5, text: 'along := along - { node }', field: 'along' },
+  /* 23 */ { kind: 'assign', file, line: 162, column: 5, text: 'received := received - { node }', field: 'received' },
+  /* 24 */ { kind: 'assign', file, line: 51, column: 5, text: 'along[node] := (get(along, node) ?? {}) & (members + { node })', field: 'along' },
+  /* 25 */ { kind: 'assign', file, line: 57, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 26 */ { kind: 'assign', file, line: 58, column: 9, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 27 */ { kind: 'assign', file, line: 60, column: 24, text: 'quorate := if yes then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 28 */ { kind: 'assign', file, line: 61, column: 20, text: 'open := open - { node }', field: 'open' },
+  /* 29 */ { kind: 'assign', file, line: 63, column: 9, text: 'open := open - { node }', field: 'open' },
+  /* 30 */ { kind: 'if', file, line: 64, column: 12, text: 'node in keys(last)' },
+  /* 31 */ { kind: 'assign', file, line: 65, column: 11, text: 'evicted[Member(node: node, incarnation: last[node].members[node])] := winner.id', field: 'evicted' },
+  /* 32 */ { kind: 'assert', file, line: 123, column: 30, text: 'node in open' },
+  /* 33 */ { kind: 'assert', file, line: 131, column: 30, text: 'node in open' },
+  /* 34 */ { kind: 'assert', file, line: 133, column: 23, text: 'match get(last, node) { None => node in unknown Some(v) => v.id == view }' },
+  /* 35 */ { kind: 'assign', file, line: 137, column: 5, text: 'received[node] := append(get(received, node) ?? [], Message(from: from, body: body))', field: 'received' },
+  /* 36 */ { kind: 'assign', file, line: 141, column: 5, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 37 */ { kind: 'assign', file, line: 147, column: 5, text: 'unknown := unknown + { node }', field: 'unknown' },
+  /* 38 */ { kind: 'assign', file, line: 148, column: 5, text: 'open := open + { node }', field: 'open' },
+  /* 39 */ { kind: 'assign', file, line: 149, column: 5, text: 'quorate := quorate + { node }', field: 'quorate' },
+  /* 40 */ { kind: 'assign', file, line: 153, column: 5, text: 'last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})', field: 'last' },
+  /* 41 */ { kind: 'assign', file, line: 154, column: 5, text: 'along[node] := { node }', field: 'along' },
+  /* 42 */ { kind: 'assign', file, line: 155, column: 5, text: 'received[node] := []', field: 'received' },
 ]
 
 const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
@@ -449,6 +473,7 @@ const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
       durable: false,
     },
     { name: 'closed', shape: { kind: 'map', key: StepShape, of: { kind: 'list', of: MessageShape } }, durable: false },
+    { name: 'unknown', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfSynchrony,
   react: reactOfSynchrony,
@@ -457,13 +482,13 @@ const rulesOfSynchrony: Rules<SynchronyConfig, SynchronyState> = {
 
 /**
  * Checks VS1 to VS4, and the parts of VS5 and VS6 that concern quorum, overlap and open views.
- * (spec/groups/properties.mu:31)
+ * (spec/groups/properties.mu:32)
  */
 export const Synchrony: Machine<SynchronyConfig, SynchronyState> = {
   kind: 'monitor',
   name: 'Synchrony',
   module: 'groups/properties',
-  hash: '1323caa1a8d88370c86415478788b3506284072e6f403ac7ee03ebf38a12b061',
+  hash: 'f6eb453a4fb77c9d94f10af4ca07a3dd83d96f62484113809adce67c9db804d5',
   config: settingsOfSynchrony.fields,
   phases: [],
   state: rulesOfSynchrony.state,
@@ -475,6 +500,7 @@ export const Synchrony: Machine<SynchronyConfig, SynchronyState> = {
     CastShape,
     ReceivedShape,
     RestartedShape,
+    UnrecordedShape,
     ReturnsShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
@@ -540,7 +566,7 @@ function reactOfLineages(name: string): Reaction<LineagesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:165 */
+/** spec/groups/properties.mu:175 */
 function onPublishedOfLineages(x: LineagesWork, { position, event }: Published, node: NodeId): void {
   const { state } = x
   matched: {
@@ -581,14 +607,14 @@ const settingsOfLineages: Settings<LineagesConfig> = {
 }
 
 const sitesOfLineages: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 168, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
-  /* 1 */ { kind: 'assert', file, line: 173, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
-  /* 2 */ { kind: 'assign', file, line: 174, column: 9, text: 'top := Some(view.id)', field: 'top' },
-  /* 3 */ { kind: 'assign', file, line: 175, column: 9, text: 'last[node] := view.id', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 176, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
-  /* 5 */ { kind: 'assign', file, line: 177, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
-  /* 6 */ { kind: 'where', file, line: 179, column: 26, text: 'installedIn != Some(position.at)' },
-  /* 7 */ { kind: 'assign', file, line: 179, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
+  /* 0 */ { kind: 'assert', file, line: 178, column: 26, text: 'match top { None => true Some(id) => id == view.id or isLater(view.id, id) }' },
+  /* 1 */ { kind: 'assert', file, line: 183, column: 11, text: 'view.id.generation == 1 or node in view.joined or top == Some(view.id) or get(last, node) == top' },
+  /* 2 */ { kind: 'assign', file, line: 184, column: 9, text: 'top := Some(view.id)', field: 'top' },
+  /* 3 */ { kind: 'assign', file, line: 185, column: 9, text: 'last[node] := view.id', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 186, column: 9, text: 'installedIn := Some(position.at)', field: 'installedIn' },
+  /* 5 */ { kind: 'assign', file, line: 187, column: 9, text: 'fruitless := fruitless - { position.at }', field: 'fruitless' },
+  /* 6 */ { kind: 'where', file, line: 189, column: 26, text: 'installedIn != Some(position.at)' },
+  /* 7 */ { kind: 'assign', file, line: 189, column: 62, text: 'fruitless := fruitless + { position.at }', field: 'fruitless' },
 ]
 
 const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
@@ -605,13 +631,13 @@ const rulesOfLineages: Rules<LineagesConfig, LineagesState> = {
 
 /**
  * VS5: one lineage continues at a time, always from its latest view. This holds only in models whose exchanges always complete.
- * (spec/groups/properties.mu:157)
+ * (spec/groups/properties.mu:167)
  */
 export const Lineages: Machine<LineagesConfig, LineagesState> = {
   kind: 'monitor',
   name: 'Lineages',
   module: 'groups/properties',
-  hash: 'db747fafcd03851ad16052cdf1c671109e016459f92cbce964fdf28e4d262e36',
+  hash: '62e627bcb3e3912fcccd422842d75b747995d8a5819caccf6d83761177946f7e',
   config: settingsOfLineages.fields,
   phases: [],
   state: rulesOfLineages.state,
@@ -660,10 +686,11 @@ function reactOfStampOrder(name: string): Reaction<StampOrderWork> {
   return match<string, Reaction<StampOrderWork>>(name)
     .with('start', () => () => {})
     .with('Published', () => (x, { body, at }) => onPublishedOfStampOrder(x, body as Published, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecordedOfStampOrder(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:190 */
+/** spec/groups/properties.mu:200 */
 function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -675,11 +702,17 @@ function onPublishedOfStampOrder(x: StampOrderWork, { position }: Published, nod
         it === null
           ? true
           : same(it.at, position.at)
-              ? position.position === int(it.position + 1, '194:58')
+              ? position.position === int(it.position + 1, '204:58')
               : position.position === 1 && follows(position.at, it.at),
     ),
   )
   state.last = x.wrote(1, put(state.last, node, position))
+}
+
+/** spec/groups/properties.mu:209 */
+function onUnrecordedOfStampOrder(x: StampOrderWork, node: NodeId): void {
+  const { state } = x
+  state.last = x.wrote(2, dropKeys(state.last, setOf<NodeId>([node])))
 }
 
 const settingsOfStampOrder: Settings<StampOrderConfig> = {
@@ -689,8 +722,9 @@ const settingsOfStampOrder: Settings<StampOrderConfig> = {
 }
 
 const sitesOfStampOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 191, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
-  /* 1 */ { kind: 'assign', file, line: 197, column: 5, text: 'last[node] := position', field: 'last' },
+  /* 0 */ { kind: 'assert', file, line: 201, column: 21, text: 'match get(last, node) { None => true Some(l) => if l.at == position.at then position.position == l.position + 1 else position.position == 1 and follows(position.at, l.at) }' },
+  /* 1 */ { kind: 'assign', file, line: 207, column: 5, text: 'last[node] := position', field: 'last' },
+  /* 2 */ { kind: 'assign', file, line: 209, column: 27, text: 'last := last - { node }', field: 'last' },
 ]
 
 const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
@@ -704,19 +738,19 @@ const rulesOfStampOrder: Rules<StampOrderConfig, StampOrderState> = {
 
 /**
  * VS7, VS8: a process receives all membership events in one order, from every source.
- * (spec/groups/properties.mu:186)
+ * (spec/groups/properties.mu:196)
  */
 export const StampOrder: Machine<StampOrderConfig, StampOrderState> = {
   kind: 'monitor',
   name: 'StampOrder',
   module: 'groups/properties',
-  hash: 'c72a624157830872936f56a98ea54fac9f650241b60ac9dbc2c9f13b5c51453f',
+  hash: '78713030e05e35ff24b096dc097973e06f9a4b0d0ba0d40d268ad0aed444e64d',
   config: settingsOfStampOrder.fields,
   phases: [],
   state: rulesOfStampOrder.state,
   timers: [],
   receives: [],
-  hears: [PublishedShape],
+  hears: [PublishedShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfStampOrder,
@@ -762,10 +796,11 @@ function reactOfSameVerdict(name: string): Reaction<SameVerdictWork> {
   return match<string, Reaction<SameVerdictWork>>(name)
     .with('start', () => () => {})
     .with('Judged', () => (x, { body, at }) => onJudged(x, body as Judged, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecordedOfSameVerdict(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:209 */
+/** spec/groups/properties.mu:220 */
 function onJudged(x: SameVerdictWork, { at: at2, foreign }: Judged, node: NodeId): void {
   const { state } = x
   if (x.asked(0, !same(state.stamp, at2))) {
@@ -782,6 +817,11 @@ function onJudged(x: SameVerdictWork, { at: at2, foreign }: Judged, node: NodeId
   )
 }
 
+/** spec/groups/properties.mu:226 */
+function onUnrecordedOfSameVerdict(x: SameVerdictWork, node: NodeId): void {
+  x.ignore('the property holds of any selection of nodes')
+}
+
 const settingsOfSameVerdict: Settings<SameVerdictConfig> = {
   fields: [],
   defaults: {},
@@ -789,11 +829,11 @@ const settingsOfSameVerdict: Settings<SameVerdictConfig> = {
 }
 
 const sitesOfSameVerdict: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 210, column: 8, text: 'stamp != Some(at)' },
-  /* 1 */ { kind: 'assign', file, line: 210, column: 28, text: 'judged := {}', field: 'judged' },
-  /* 2 */ { kind: 'assign', file, line: 211, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
-  /* 3 */ { kind: 'assign', file, line: 212, column: 5, text: 'judged[node] := foreign', field: 'judged' },
-  /* 4 */ { kind: 'assert', file, line: 213, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
+  /* 0 */ { kind: 'if', file, line: 221, column: 8, text: 'stamp != Some(at)' },
+  /* 1 */ { kind: 'assign', file, line: 221, column: 28, text: 'judged := {}', field: 'judged' },
+  /* 2 */ { kind: 'assign', file, line: 222, column: 5, text: 'stamp := Some(at)', field: 'stamp' },
+  /* 3 */ { kind: 'assign', file, line: 223, column: 5, text: 'judged[node] := foreign', field: 'judged' },
+  /* 4 */ { kind: 'assert', file, line: 224, column: 23, text: 'forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)' },
 ]
 
 const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
@@ -810,18 +850,18 @@ const rulesOfSameVerdict: Rules<SameVerdictConfig, SameVerdictState> = {
   draft: (before, write) => produce<SameVerdictState, Open<SameVerdictState>>(before, write),
 }
 
-/** VS9: if one node considers another foreign, the reverse holds too. (spec/groups/properties.mu:204) */
+/** VS9: if one node considers another foreign, the reverse holds too. (spec/groups/properties.mu:215) */
 export const SameVerdict: Machine<SameVerdictConfig, SameVerdictState> = {
   kind: 'monitor',
   name: 'SameVerdict',
   module: 'groups/properties',
-  hash: '65e9bd1eb9e08a9d301bbebc855029dce8f58dfe8d80d3cd190aea6808105897',
+  hash: 'c96080d4fcfca305ad68f09705193c8613ffbf60d7b960578cc2e08b05e3d5f9',
   config: settingsOfSameVerdict.fields,
   phases: [],
   state: rulesOfSameVerdict.state,
   timers: [],
   receives: [],
-  hears: [JudgedShape],
+  hears: [JudgedShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfSameVerdict,
@@ -870,7 +910,7 @@ function reactOfOutstanding(name: string): Reaction<OutstandingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/groups/properties.mu:222 */
+/** spec/groups/properties.mu:234 */
 function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(
@@ -879,21 +919,21 @@ function onToGroup(x: OutstandingWork, { body: body2 }: ToGroup, node: NodeId): 
   )
 }
 
-/** spec/groups/properties.mu:223 */
+/** spec/groups/properties.mu:235 */
 function onReceivedOfOutstanding(x: OutstandingWork, { from: from2, body: body2 }: Received, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, from2 === node)) return x.refuse(1)
   x.assert(2, 'inTurn', first(get(state.outstanding, node) ?? List.of<string>()) === body2)
-  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '226:31'), 1)))
+  state.outstanding = x.wrote(3, put(state.outstanding, node, drop(valueAt(state.outstanding, node, '238:31'), 1)))
 }
 
-/** spec/groups/properties.mu:228 */
+/** spec/groups/properties.mu:240 */
 function onDropped(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(4, dropKeys(state.outstanding, setOf<NodeId>([node])))
 }
 
-/** spec/groups/properties.mu:229 */
+/** spec/groups/properties.mu:241 */
 function onCrashOfOutstanding(x: OutstandingWork, node: NodeId): void {
   const { state } = x
   state.outstanding = x.wrote(5, dropKeys(state.outstanding, setOf<NodeId>([node])))
@@ -906,12 +946,12 @@ const settingsOfOutstanding: Settings<OutstandingConfig> = {
 }
 
 const sitesOfOutstanding: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 222, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
-  /* 1 */ { kind: 'when', file, line: 224, column: 10, text: 'from == node' },
-  /* 2 */ { kind: 'assert', file, line: 225, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
-  /* 3 */ { kind: 'assign', file, line: 226, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
-  /* 4 */ { kind: 'assign', file, line: 228, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
-  /* 5 */ { kind: 'assign', file, line: 229, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 0 */ { kind: 'assign', file, line: 234, column: 30, text: 'outstanding[node] := append(get(outstanding, node) ?? [], body)', field: 'outstanding' },
+  /* 1 */ { kind: 'when', file, line: 236, column: 10, text: 'from == node' },
+  /* 2 */ { kind: 'assert', file, line: 237, column: 20, text: 'first(get(outstanding, node) ?? []) == Some(body)' },
+  /* 3 */ { kind: 'assign', file, line: 238, column: 5, text: 'outstanding[node] := drop(outstanding[node], 1)', field: 'outstanding' },
+  /* 4 */ { kind: 'assign', file, line: 240, column: 24, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
+  /* 5 */ { kind: 'assign', file, line: 241, column: 22, text: 'outstanding := outstanding - { node }', field: 'outstanding' },
 ]
 
 const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
@@ -929,13 +969,13 @@ const rulesOfOutstanding: Rules<OutstandingConfig, OutstandingState> = {
 
 /**
  * VS6: each message that a process sends is delivered, still pending, or reported as dropped.
- * (spec/groups/properties.mu:218)
+ * (spec/groups/properties.mu:230)
  */
 export const Outstanding: Machine<OutstandingConfig, OutstandingState> = {
   kind: 'monitor',
   name: 'Outstanding',
   module: 'groups/properties',
-  hash: 'fa6847d871325f9c3adde345dea2c6a4f1750e03f11a6723ffcf86847af7c7a5',
+  hash: 'ef7cd66663cae27b7314cc4daee992bbd2125b74f0d8da126929f71951aa8752',
   config: settingsOfOutstanding.fields,
   phases: [],
   state: rulesOfOutstanding.state,

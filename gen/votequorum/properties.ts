@@ -17,6 +17,7 @@ import {
 import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../src/core/work.ts'
+import { type Unrecorded, UnrecordedShape } from '../totem/recording.ts'
 import { type Regular, RegularShape, type Ring, RingShape } from '../totem/types.ts'
 import {
   type QuorumChanged,
@@ -33,7 +34,7 @@ const file = 'spec/votequorum/properties.mu'
 
 /**
  * A node's latest quorum decision. `ring` is `None` under an abstract membership, where no machine installs a ring.
- * (spec/votequorum/properties.mu:7)
+ * (spec/votequorum/properties.mu:8)
  */
 export type Judgement = Rec & {
   readonly ring: Ring | null
@@ -92,27 +93,28 @@ function react(name: string): Reaction<QuorumOfItsRingWork> {
     .with('QuorumChanged', () => (x, { body, at }) => onQuorumChanged(x, body as QuorumChanged, at))
     .with('QuorumReported', () => (x, { body, at }) => onQuorumReported(x, body as QuorumReported, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/votequorum/properties.mu:15 */
+/** spec/votequorum/properties.mu:16 */
 function onRegular(x: QuorumOfItsRingWork, { ring }: Regular, node: NodeId): void {
   const { state } = x
-  state.installed = x.wrote(0, put(state.installed, node, ring))
+  state.installed = x.wrote(2, put(state.installed, node, ring))
 }
 
-/** spec/votequorum/properties.mu:16 */
+/** spec/votequorum/properties.mu:17 */
 function onQuorumChanged(x: QuorumOfItsRingWork, { quorate, members }: QuorumChanged, node: NodeId): void {
   const { state } = x
-  state.latest = x.wrote(1, put(state.latest, node, Judgement$({ ring: get(state.installed, node), members, quorate })))
+  state.latest = x.wrote(3, put(state.latest, node, Judgement$({ ring: get(state.installed, node), members, quorate })))
 }
 
-/** spec/votequorum/properties.mu:19 */
+/** spec/votequorum/properties.mu:20 */
 function onQuorumReported(x: QuorumOfItsRingWork, { verdict }: QuorumReported, node: NodeId): void {
   const { state } = x
-  if (!x.asked(2, verdict.quorate)) return x.refuse(2) // the ring is not reported as quorate
+  if (!x.asked(4, verdict.quorate)) return x.refuse(4) // the ring is not reported as quorate
   x.assert(
-    3,
+    5,
     'decidedOnItsRing',
     given(
       get(state.latest, node),
@@ -124,11 +126,21 @@ function onQuorumReported(x: QuorumOfItsRingWork, { verdict }: QuorumReported, n
   )
 }
 
-/** spec/votequorum/properties.mu:27 */
+/** spec/votequorum/properties.mu:28 */
 function onCrash(x: QuorumOfItsRingWork, node: NodeId): void {
+  forget(x, node)
+}
+
+/** spec/votequorum/properties.mu:29 */
+function onUnrecorded(x: QuorumOfItsRingWork, node: NodeId): void {
+  forget(x, node)
+}
+
+/** spec/votequorum/properties.mu:30 */
+function forget(x: QuorumOfItsRingWork, node: NodeId): void {
   const { state } = x
-  state.installed = x.wrote(4, dropKeys(state.installed, setOf<NodeId>([node])))
-  state.latest = x.wrote(5, dropKeys(state.latest, setOf<NodeId>([node])))
+  state.installed = x.wrote(0, dropKeys(state.installed, setOf<NodeId>([node])))
+  state.latest = x.wrote(1, dropKeys(state.latest, setOf<NodeId>([node])))
 }
 
 const settings: Settings<QuorumOfItsRingConfig> = {
@@ -138,12 +150,12 @@ const settings: Settings<QuorumOfItsRingConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 15, column: 30, text: 'installed[node] := ring', field: 'installed' },
-  /* 1 */ { kind: 'assign', file, line: 17, column: 5, text: 'latest[node] := Judgement(ring: get(installed, node), members: members, quorate: quorate)', field: 'latest' },
-  /* 2 */ { kind: 'when', file, line: 20, column: 10, text: 'verdict.quorate', reason: 'the ring is not reported as quorate' },
-  /* 3 */ { kind: 'assert', file, line: 21, column: 30, text: 'match get(latest, node) { None => get(installed, node) != Some(verdict.ring) Some(j) => j.quorate and j.members == verdict.members and j.ring ?? verdict.ring == verdict.ring }' },
-  /* 4 */ { kind: 'assign', file, line: 28, column: 5, text: 'installed := installed - { node }', field: 'installed' },
-  /* 5 */ { kind: 'assign', file, line: 29, column: 5, text: 'latest := latest - { node }', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 31, column: 5, text: 'installed := installed - { node }', field: 'installed' },
+  /* 1 */ { kind: 'assign', file, line: 32, column: 5, text: 'latest := latest - { node }', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 16, column: 30, text: 'installed[node] := ring', field: 'installed' },
+  /* 3 */ { kind: 'assign', file, line: 18, column: 5, text: 'latest[node] := Judgement(ring: get(installed, node), members: members, quorate: quorate)', field: 'latest' },
+  /* 4 */ { kind: 'when', file, line: 21, column: 10, text: 'verdict.quorate', reason: 'the ring is not reported as quorate' },
+  /* 5 */ { kind: 'assert', file, line: 22, column: 30, text: 'match get(latest, node) { None => get(installed, node) != Some(verdict.ring) Some(j) => j.quorate and j.members == verdict.members and j.ring ?? verdict.ring == verdict.ring }' },
 ]
 
 const rules: Rules<QuorumOfItsRingConfig, QuorumOfItsRingState> = {
@@ -158,13 +170,13 @@ const rules: Rules<QuorumOfItsRingConfig, QuorumOfItsRingState> = {
 
 /**
  * A ring is reported as quorate only by a decision on that ring, never by the decision on its predecessor.
- * (spec/votequorum/properties.mu:10)
+ * (spec/votequorum/properties.mu:11)
  */
 export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingState> = {
   kind: 'monitor',
   name: 'QuorumOfItsRing',
   module: 'votequorum/properties',
-  hash: '96e3aa7ba98238aa9c8f582d5a24d7bf55e39dfd41ba900485ed02beabfb5b3a',
+  hash: '6ccdeda05f4ca5f4badc7d8272da5f62e29363216334151203868564f915370c',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -174,6 +186,7 @@ export const QuorumOfItsRing: Machine<QuorumOfItsRingConfig, QuorumOfItsRingStat
     RegularShape,
     QuorumChangedShape,
     QuorumReportedShape,
+    UnrecordedShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
   sends: [],

@@ -24,6 +24,7 @@
 /// - A change that adds a node or a satellite is on the disks of a quorum before all members restart. Only full disks can prevent that,
 ///   and the change is then not acknowledged (see `cluster/replication/storage`).
 
+use totem/recording: Unrecorded
 use totem/types: Ring
 use cluster/revisions: Revision
 use cluster/fencer: CallFenceAgent, FencingOver, AwaitReset, ResetOver, selfReset
@@ -117,6 +118,7 @@ monitor ChangesKept {
   on InForce(ring, revision) at node {
     assert neverMissed: not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })
   }
+  on Unrecorded at node { ignore "`lacks` allows for unknown revisions" }
 }
 
 // ---------------------------------------------------------------- 3. A fenced node stays off or isolated

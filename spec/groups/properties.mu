@@ -12,6 +12,7 @@
 /// - VS7, VS8: a process sees all membership events in one order, even if quorum is reported separately (`oneView`, `inOrder`).
 /// - VS9: if one node considers another foreign (dirty, and in another part), the reverse holds too (`symmetric`).
 
+use totem/recording: Unrecorded
 use totem/types: Stamp, ViewId, View
 use groups/view-filter-messages: Position, FilterSend, FilterTransitional, ToGroup, RejoinWithState, Restarted,
   Received, Dropped, Published, ExchangeDecided
@@ -42,6 +43,8 @@ monitor Synchrony {
     received: map<Node, list<Message>> = {}
     /// The messages that were received in the old view, for each change from one view to another.
     closed: map<Step, list<Message>> = {}
+    /// The nodes whose view may have been installed in a gap of their trace.
+    unknown: set<Node> = {}
   }
 
   on FilterTransitional(members) at node {
@@ -87,7 +90,8 @@ monitor Synchrony {
         }
     // VS5: every later view of a lineage has a member that continues.
     assert overlaps: view.id.generation == 1 or not keys(view.members) subset view.joined
-    if node not in view.joined { checkContinuation(node, view) }
+    if node not in view.joined + unknown { checkContinuation(node, view) }
+    unknown := unknown - { node }
     let me = Member(node: node, incarnation: view.members[node])
     dirty[me] := get(dirty, me) ?? view.id
     last[node] := view
@@ -127,7 +131,7 @@ monitor Synchrony {
     assert receivesWhenOpen: node in open
     // VS3
     assert inItsView: match get(last, node) {
-      None => false
+      None => node in unknown
       Some(v) => v.id == view
     }
     received[node] := append(get(received, node) ?? [], Message(from: from, body: body))
@@ -138,6 +142,12 @@ monitor Synchrony {
     forget(node)
   }
   on Restarted at node { forget(node) }
+  on Unrecorded at node {
+    forget(node)
+    unknown := unknown + { node }
+    open := open + { node }
+    quorate := quorate + { node }
+  }
   /// A process that rejoins has the state of that view, and only itself as company.
   on RejoinWithState(known: view) at node {
     last[node] := get(views, view) ?? View(view, members: { node: 0 }, joined: {}, left: {})
@@ -196,6 +206,7 @@ monitor StampOrder {
     }
     last[node] := position
   }
+  on Unrecorded at node { last := last - { node } }
 }
 
 fn follows(a: Stamp, b: Stamp): bool = a.ring.seq > b.ring.seq or a.ring == b.ring and a.round > b.round
@@ -212,6 +223,7 @@ monitor SameVerdict {
     judged[node] := foreign
     assert symmetric: forall a, theirs in judged: forall b, others in judged: (b in theirs) == (a in others)
   }
+  on Unrecorded at node { ignore "the property holds of any selection of nodes" }
 }
 
 /// VS6: each message that a process sends is delivered, still pending, or reported as dropped.

@@ -1,5 +1,6 @@
 /// The invariant on the quorum state that a node reports to its clients. Models, simulations and `muster conform` check it.
 
+use totem/recording: Unrecorded
 use totem/types: Ring, Regular
 use votequorum/messages: QuorumChanged, QuorumReported
 
@@ -24,7 +25,9 @@ monitor QuorumOfItsRing {
       Some(j) => j.quorate and j.members == verdict.members and j.ring ?? verdict.ring == verdict.ring
     }
   }
-  on crash at node {
+  on crash at node { forget(node) }
+  on Unrecorded at node { forget(node) }
+  routine forget(node: Node) {
     installed := installed - { node }
     latest := latest - { node }
   }

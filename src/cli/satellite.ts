@@ -26,6 +26,8 @@ interface SatelliteOptions {
   readonly trace?: string
   /** Bytes. */
   readonly traceLimit?: number
+  /** The limit on the trace store in bytes, or 0 for none. */
+  readonly record?: number
   readonly seed?: number
   readonly corosyncIpc?: boolean
   readonly resources?: boolean
@@ -65,6 +67,7 @@ export async function run(options: SatelliteOptions): Promise<number> {
       seed: options.seed ?? Date.now() % 2 ** 32,
       ...(metrics && { metrics }),
       ...(options.control !== undefined && { control: options.control }),
+      storeLimit: options.record || undefined,
       ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),
     })
     const reload = () => void live.reload()

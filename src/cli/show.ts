@@ -1,4 +1,5 @@
 import { merge } from '../../conformance/checker/traces/merge.ts'
+import { chainsOf } from '../../conformance/checker/traces/segments.ts'
 import { diagnose } from '../diagnose/diagnosis.ts'
 import { lanesOf } from '../diagnose/report/lanes.ts'
 import { pictureOf } from '../diagnose/report/picture.ts'
@@ -92,7 +93,7 @@ function showTraces(
 ): number {
   const headers: Header[] = []
   const events: Event[] = []
-  for (const next of merge(files, () => () => true)) {
+  for (const next of merge(chainsOf(files))) {
     if (next.kind === 'header') headers.push(next.header)
     if (next.kind === 'event') events.push(next.event)
     if (next.kind === 'problem') {

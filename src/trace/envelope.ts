@@ -1,4 +1,5 @@
-import { formatVersion } from './format.ts'
+import { compactVersion, formatVersion } from './format.ts'
+import { fileCalls } from './observations.ts'
 import { type JsonPath, show } from './values.ts'
 
 /** The first structural error in a line. Only members and their JSON types are checked, not the spec's values. */
@@ -11,8 +12,8 @@ interface Misformed {
 type Check = (json: unknown) => Misformed | undefined
 
 /** Checks a line against the rules of `trace.schema.json`. It is several times faster than a schema validator, and reports one error. */
-export function misformed(what: 'header' | 'event', json: unknown): Misformed | undefined {
-  return what === 'header' ? header(json) : event(json)
+export function misformed(what: 'header' | 'event' | 'compactEvent' | 'seen', json: unknown): Misformed | undefined {
+  return checks[what](json)
 }
 
 const expected = (what: string, json: unknown): Misformed => ({
@@ -33,7 +34,8 @@ const count = is('a non-negative number', json => Number.isSafeInteger(json) && 
 const time = is('milliseconds', json => typeof json === 'number' && json >= 0 && Number.isFinite(json))
 const ms = is('whole milliseconds', json => Number.isSafeInteger(json))
 const digest = is('16 hexadecimal digits', json => typeof json === 'string' && /^[0-9a-f]{16}$/.test(json))
-const constant = (value: string | number) => is(JSON.stringify(value), json => json === value)
+const oneOf = (...values: readonly unknown[]): Check =>
+  is(values.map(value => JSON.stringify(value)).join(' or '), json => values.includes(json))
 
 function isObject(json: unknown): json is Record<string, unknown> {
   return typeof json === 'object' && json !== null && !Array.isArray(json)
@@ -98,14 +100,18 @@ function byKind(kinds: Readonly<Record<string, Check>>): Check {
 const fields = every(every(anything))
 
 const header = object({
-  muster: constant('trace'),
-  version: constant(formatVersion),
+  muster: oneOf('trace'),
+  version: oneOf(formatVersion, compactVersion),
   node,
   incarnation: count,
   stack: text,
   machines: listOf(object({ name: text, module: text, hash: text })),
   config: fields,
   'model?': text,
+  'observed?': oneOf(true),
+  'gap?': text,
+  'clockStep?': ms,
+  'sendsBefore?': text,
   'resumes?': object({ index: count, state: fields }),
   'clear?': listOf(text),
 })
@@ -129,6 +135,28 @@ const effect = byKind({
   failed: object({ kind: text, machine: text, property: text, site: count }),
 })
 
+const seen = listOf(
+  byKind({
+    pause: object({ kind: text, ms: count }),
+    save: object({ kind: text, calls: listOf(oneOf(...fileCalls)), 'state?': digest }),
+    send: object({ kind: text, message: text, to: listOf(node), 'dropped?': listOf(node) }),
+    spawn: object({
+      kind: text,
+      process: count,
+      resource: text,
+      task: text,
+      interval: count,
+      timeout: time,
+      standard: oneOf('ocf', 'lsb', 'systemd', 'stonith'),
+      action: text,
+      'subject?': text,
+    }),
+    exit: object({ kind: text, process: count, code: json => (json === null ? undefined : count(json)) }),
+  }),
+)
+
+const compactEvent = object({ node, index: count, time, input, 'seen?': seen })
+
 const event = object({
   node,
   index: count,
@@ -137,5 +165,8 @@ const event = object({
   effects: listOf(effect),
   digest,
   'changed?': every(anything),
+  'seen?': seen,
   'clear?': listOf(text),
 })
+
+const checks = { header, event, compactEvent, seen }

@@ -1,4 +1,5 @@
 import type { NodeId } from '../core/machine.ts'
+import type { Observation } from './observations.ts'
 import type { Json } from './values.ts'
 
 /**
@@ -14,6 +15,9 @@ import type { Json } from './values.ts'
  */
 export const formatVersion = 2
 
+/** Version 3 is the compact form, of a trace store (`segments.ts`). Its events have neither `effects`, `digest` nor `changed`. */
+export const compactVersion = 3
+
 /**
  * The maximum length of a line in bytes. A longer line is rejected before it is parsed. Nodes stay below it: clients submit 1.5 MB at
  * once and have 4 MiB in flight, a control character takes six bytes in JSON, and an event may contain a message twice.
@@ -22,7 +26,7 @@ export const longestLine = 64 * 1024 * 1024
 
 export interface Header {
   readonly muster: 'trace'
-  readonly version: typeof formatVersion
+  readonly version: typeof formatVersion | typeof compactVersion
   readonly node: NodeId
   /** The number of earlier starts of the node. */
   readonly incarnation: number
@@ -35,6 +39,14 @@ export interface Header {
   readonly model?: string
   /** Present if the file was started by a rotation in the middle of an incarnation. */
   readonly resumes?: Resumption
+  /** Whether events have their observations, and the time at which their step began. Otherwise they have that of its end. */
+  readonly observed?: true
+  /** Why the events before this header were not recorded. */
+  readonly gap?: string
+  /** The milliseconds by which the system clock is ahead of the events' times, because it was set after the process started. */
+  readonly clockStep?: number
+  /** Messages may leave in mid-step, before the first signal of this name, if no durable field has changed by then. */
+  readonly sendsBefore?: string
 }
 
 /** The index of the next event, and by machine the whole state before it. */
@@ -51,7 +63,7 @@ export interface Event {
   /** Milliseconds, to three decimals. Times are comparable between the nodes of a run, and never decrease on one node. */
   readonly time: number
   readonly input: TraceInput
-  /** The effects that left the node, in order. */
+  /** The effects that left the node, in order. This and `digest` are empty in an event that is read from a compact trace. */
   readonly effects: readonly TraceEffect[]
   /** The `digestOf` the node's state after the step. */
   readonly digest: string
@@ -60,6 +72,8 @@ export interface Event {
    * optional, and lets the checker report a mismatch precisely.
    */
   readonly changed?: { readonly [field: string]: Json } | undefined
+  /** What the process did between the beginning of the previous step and that of this one. */
+  readonly seen?: readonly Observation[] | undefined
 }
 
 export type TraceInput =

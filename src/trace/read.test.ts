@@ -62,7 +62,7 @@ describe('reading a trace', () => {
     [
       'another version',
       header().replace('"version":2', '"version":1'),
-      '1:29 TR005 version 1 of the trace format; this Muster reads version 2',
+      '1:29 TR005 version 1 of the trace format; this Muster reads versions 2 and 3',
     ],
     ['a wrong member', header().replace('"stack":"S"', '"stack":7'), '1:64 TR003 expected a string, found 7'],
     ['a member too many', event(0).replace('{"node', '{"x":0,"node'), '1:6 TR003 unknown member "x"'],

@@ -1,9 +1,10 @@
 import { isUtf8 } from 'node:buffer'
-import { closeSync, openSync, readSync } from 'node:fs'
+import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
 import type { Diagnostic } from '../core/diagnostic.ts'
 import { misformed } from './envelope.ts'
-import { type Event, formatVersion, type Header, longestLine } from './format.ts'
+import { compactVersion, type Event, formatVersion, type Header, longestLine } from './format.ts'
 import { firstError, offsetOf } from './json-offset.ts'
+import { longestSegment, parseSegmentName, segmentText } from './segments.ts'
 import type { JsonPath } from './values.ts'
 import { WrittenEvent } from './written.ts'
 
@@ -52,10 +53,12 @@ class RawLine implements LineLocation {
 export function* readTrace(file: string): Generator<Line> {
   const seenNodes = new Set<number>()
   let torn: { at: LineLocation; diagnostic: Diagnostic } | undefined
-  let sawLine = false
+  // A power loss may leave a segment empty.
+  let sawLine = parseSegmentName(file) !== undefined
+  let compact = false
   for (const raw of rawLines(file)) {
     if ('severity' in raw) return yield { kind: 'problem', diagnostic: raw }
-    const line = lineOf(raw)
+    const line = lineOf(raw, compact)
     sawLine = true
     if (torn) {
       if (line.kind !== 'header') return yield { kind: 'problem', diagnostic: torn.diagnostic }
@@ -66,7 +69,10 @@ export function* readTrace(file: string): Generator<Line> {
       torn = { at: raw, diagnostic: line.diagnostic }
       continue
     }
-    if (line.kind === 'header') seenNodes.add(line.header.node)
+    if (line.kind === 'header') {
+      seenNodes.add(line.header.node)
+      compact = line.header.version === compactVersion
+    }
     if (line.kind === 'event' && !seenNodes.has(line.event.node)) {
       const why = `node ${line.event.node} has no header above its first event`
       return yield { kind: 'problem', diagnostic: problemAt(raw, 'TR004', ['node'], why) }
@@ -80,14 +86,16 @@ export function* readTrace(file: string): Generator<Line> {
 }
 
 /** Most lines are events in the recorder's exact format. These are only scanned, and their members are parsed on demand. */
-function lineOf(raw: RawLine): Line {
+function lineOf(raw: RawLine, compact: boolean): Line {
   if (raw.garbled) return { kind: 'problem', diagnostic: diagnostic(raw, 'TR002', 0, 'the line is not UTF-8') }
-  const event = WrittenEvent.of(raw.bytes, raw.start, raw.end)
+  const event = !compact && WrittenEvent.of(raw.bytes, raw.start, raw.end)
   // Headers are long-lived, so they must not hold a reference to their block.
-  return event ? { kind: 'event', event, at: raw } : parseLine({ file: raw.file, line: raw.line, text: raw.text })
+  return event
+    ? { kind: 'event', event, at: raw }
+    : parseLine({ file: raw.file, line: raw.line, text: raw.text }, compact)
 }
 
-function parseLine(at: LineLocation): Line {
+function parseLine(at: LineLocation, compact: boolean): Line {
   let json: unknown
   try {
     json = JSON.parse(at.text)
@@ -98,13 +106,18 @@ function parseLine(at: LineLocation): Line {
   }
   const isHeader = typeof json === 'object' && json !== null && 'muster' in json
   const version = isHeader ? ((json as { version?: unknown }).version ?? formatVersion) : formatVersion
-  if (version !== formatVersion) {
-    const why = `version ${JSON.stringify(version)} of the trace format; this Muster reads version ${formatVersion}`
+  if (version !== formatVersion && version !== compactVersion) {
+    const why = `version ${JSON.stringify(version)} of the trace format; this Muster reads versions ${formatVersion} and ${compactVersion}`
     return { kind: 'problem', diagnostic: problemAt(at, 'TR005', ['version'], why) }
   }
-  const wrong = misformed(isHeader ? 'header' : 'event', json)
+  const wrong = misformed(isHeader ? 'header' : compact ? 'compactEvent' : 'event', json)
   if (wrong) return { kind: 'problem', diagnostic: problemAt(at, 'TR003', wrong.path, wrong.why) }
-  return isHeader ? { kind: 'header', header: json as Header, at } : { kind: 'event', event: json as Event, at }
+  if (isHeader) return { kind: 'header', header: json as Header, at }
+  return { kind: 'event', event: compact ? withEmptyResults(json as Event) : (json as Event), at }
+}
+
+function withEmptyResults({ node, index, time, input, seen }: Event): Event {
+  return { node, index, time, input, seen, effects: [], digest: '' }
 }
 
 /** A diagnostic at the member of a line's JSON that `path` leads to. */
@@ -133,13 +146,27 @@ export function* rawLines(file: string): Generator<RawLine | Diagnostic> {
     return
   }
   try {
-    yield* linesOf(file, descriptor)
+    yield* linesOf(file, file.endsWith('.gz') ? decompressing(descriptor) : block => readSync(descriptor, block))
   } finally {
     closeSync(descriptor)
   }
 }
 
-function* linesOf(file: string, descriptor: number): Generator<RawLine | Diagnostic> {
+/** Fills a block with the next bytes of a file, and returns their number. */
+type Read = (block: Buffer) => number
+
+function decompressing(descriptor: number): Read {
+  let text: Buffer | undefined
+  return block => {
+    if (!text && fstatSync(descriptor).size > longestSegment) throw new Error('it is too large: decompress it first')
+    text ??= segmentText(readFileSync(descriptor))
+    const size = text.copy(block)
+    text = text.subarray(size)
+    return size
+  }
+}
+
+function* linesOf(file: string, read: Read): Generator<RawLine | Diagnostic> {
   let partial = Buffer.alloc(0)
   let line = 0
   for (;;) {
@@ -148,7 +175,7 @@ function* linesOf(file: string, descriptor: number): Generator<RawLine | Diagnos
     const block = Buffer.allocUnsafe(capacity)
     let size: number
     try {
-      size = readSync(descriptor, block, 0, capacity, null)
+      size = read(block)
     } catch (error) {
       yield unreadable(file, (error as Error).message)
       return

@@ -23,6 +23,8 @@ export interface Parts {
   /** 0 if the event has no field `changed`. */
   readonly changedStart: number
   readonly changedEnd: number
+  /** 0 if the event has no field `seen`. That field ends with the line, and only its syntax is validated here. */
+  readonly seenStart: number
 }
 
 /**
@@ -62,11 +64,13 @@ export function scanEvent(bytes: Uint8Array, start: number, end: number): Parts 
   const digestStart = literal(bytes, effectsEnd, literals.digest)
   at = literal(bytes, digest(bytes, digestStart), literals.quote)
   let changedStart = 0
-  if (at >= 0 && bytes[at] === comma) {
+  if (literal(bytes, at, literals.changed) >= 0) {
     changedStart = literal(bytes, at, literals.changed)
     at = bytes[changedStart] === openBrace ? value(bytes, changedStart, 0) : noMatch
   }
   const changedEnd = at
+  const seenStart = Math.max(0, literal(bytes, at, literals.seen))
+  if (seenStart > 0) at = value(bytes, seenStart, 0)
   if (literal(bytes, at, literals.close) !== end) return undefined
   return {
     node,
@@ -83,6 +87,7 @@ export function scanEvent(bytes: Uint8Array, start: number, end: number): Parts 
     digestStart,
     changedStart,
     changedEnd,
+    seenStart,
   }
 }
 
@@ -116,6 +121,7 @@ const literals = {
   effects: utf8(',"effects":'),
   digest: utf8(',"digest":"'),
   changed: utf8(',"changed":'),
+  seen: utf8(',"seen":'),
   quote: utf8('"'),
   close: utf8('}'),
   send: utf8('{"kind":"send","machine":'),

@@ -1,4 +1,6 @@
+import { misformed } from './envelope.ts'
 import type { Event, TraceEffect, TraceInput } from './format.ts'
+import type { Observation } from './observations.ts'
 import { type Parts, scanEvent } from './scan.ts'
 import type { Json } from './values.ts'
 
@@ -10,6 +12,7 @@ export class WrittenEvent implements Event {
   readonly node: number
   readonly index: number
   readonly time: number
+  readonly seen: readonly Observation[] | undefined
   readonly #bytes: Buffer
   readonly #parts: Parts
   #input: TraceInput | undefined
@@ -17,10 +20,13 @@ export class WrittenEvent implements Event {
   /** Returns `undefined` if the line is not in the recorder's exact format. */
   static of(bytes: Buffer, start: number, end: number): WrittenEvent | undefined {
     const parts = scanEvent(bytes, start, end)
-    return parts && new WrittenEvent(bytes, parts)
+    if (!parts?.seenStart) return parts && new WrittenEvent(bytes, parts)
+    const seen = JSON.parse(bytes.toString('utf8', parts.seenStart, end - 1))
+    return misformed('seen', seen) ? undefined : new WrittenEvent(bytes, parts, seen)
   }
 
-  private constructor(bytes: Buffer, parts: Parts) {
+  private constructor(bytes: Buffer, parts: Parts, seen?: readonly Observation[]) {
+    this.seen = seen
     this.#bytes = bytes
     this.#parts = parts
     this.node = parts.node

@@ -220,19 +220,16 @@ describe('validating a recorded run', () => {
       judgement: 'rejected',
       rejection: { node: 3, line: forged.at, why: 'node 2 has sent no such message to node 3' },
     })
-    const silent = new Map([...run].map(([node, text]) => [node, node === 2 ? text.slice(0, 1) : text]))
-    expect(judge(silent)).toMatchObject({ judgement: 'rejected', rejection: { input: 'Join from 2' } })
     expect(judge(forged.lines, true)).toMatchObject({ judgement: 'rejected', rejection: { line: forged.at } })
   })
 
-  it('takes messages of a node from before and after its trace only in a mixed run', () => {
+  it('takes messages of a node from before and after its trace, and names the gap', () => {
     const own = run.get(3) as string[]
     const second = own.findLastIndex(line => !line.includes('"input"'))
     for (const part of [own.slice(0, second), own.slice(second)]) {
       const lines = new Map(run).set(3, part)
-      expect(judge(lines)).toMatchObject({ rejection: { why: expect.stringContaining('node 3 has sent no such') } })
-      const mixed = judge(lines, true)
-      expect([mixed.judgement, mixed.unverified > 0]).toEqual(['accepted', true])
+      expect(judge(lines)).toMatchObject({ judgement: 'accepted', gaps: [{ node: 3 }], runtime: { duplicated: 0 } })
+      expect(judge(lines).unverified).toBeGreaterThan(0)
     }
   })
 

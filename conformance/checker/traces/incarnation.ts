@@ -1,10 +1,12 @@
+import { durableComparator } from '../../../src/core/durable.ts'
 import { Breach, type Named, type NodeId } from '../../../src/core/machine.ts'
 import { initialState, type Node, type NodeState, type NodeStep, nodeStep, takers } from '../../../src/core/stack.ts'
 import { reconfigured } from '../../../src/trace/configure.ts'
 import { digester } from '../../../src/trace/digest.ts'
 import { effectsText } from '../../../src/trace/effects.ts'
 import { decodeKept, type EventMismatch, encodeKept, type OutsideInput } from '../../../src/trace/events.ts'
-import type { Event, Header, TraceInput } from '../../../src/trace/format.ts'
+import { compactVersion, type Event, type Header, type TraceInput } from '../../../src/trace/format.ts'
+import { encodeSnapshot } from '../../../src/trace/snapshot.ts'
 import { type Json, type JsonPath, show } from '../../../src/trace/values.ts'
 import { kindOf, WrittenEvent } from '../../../src/trace/written.ts'
 import { firstDifference } from './difference.ts'
@@ -21,11 +23,24 @@ export interface Incarnation {
   readonly state: () => NodeState
   readonly configured: () => Node
   readonly stopped: () => boolean
-  /** The possible persistent states: that after the last step, and that before it if a crash may have preceded the write. */
-  readonly onDisk: () => readonly Kept[]
+  readonly nextIndex: () => number
+  readonly onDisk: () => Disk
+  /** Why the header of a file that continues this incarnation does not have its state. */
+  readonly differsFrom: (header: Header) => string | undefined
 }
 
-export type Kept = ReturnType<typeof encodeKept>
+/** What an incarnation may have left in its state folder. */
+export interface Disk {
+  /** The state after the last step, and that before it if a crash may have preceded the write. */
+  readonly states: readonly Kept[]
+  /** Whether this other state could stem from steps that the trace has lost, or from a save that a full disk cut short. */
+  readonly mayBeLater: (restored: Kept) => boolean
+}
+
+/** So many earlier durable states are recognised if a node restarts with them. */
+const rememberedStates = 16
+
+type Kept = ReturnType<typeof encodeKept>
 
 export interface Replayed {
   readonly ok: true
@@ -35,6 +50,12 @@ export interface Replayed {
   /** For a start: the restored state, and whether it shows that the previous incarnation's last step was not stored. */
   readonly kept?: NodeState
   readonly unsaved?: boolean
+  /** For a start: the restored state is not one that the previous incarnation's trace shows. */
+  readonly lostTail?: boolean
+  /** The state before the step. */
+  readonly before?: NodeState
+  /** See `Taken.early`. */
+  readonly early?: number
 }
 
 export interface ReplayFailure {
@@ -56,10 +77,10 @@ export interface Opened {
   readonly snapshot?: NodeState
 }
 
-/** `disk` lists the states that the previous incarnation may have stored, if it was traced. Sent messages are cached in the inputs. */
+/** `disk` is that of the previous incarnation, if it was traced to its end. Sent messages are cached in the inputs. */
 export function beginIncarnation(
   { header, node, snapshot }: Opened,
-  disk: readonly Kept[] | undefined,
+  disk: Disk | undefined,
   { note, take }: Inputs,
 ): Incarnation {
   const digest = digester()
@@ -69,6 +90,16 @@ export function beginIncarnation(
   let index = header.resumes?.index ?? 0
   let time = 0
   let stopped = false
+  let lostTail = false
+  let usesReserve = false
+  const compact = header.version === compactVersion
+  const sameDurable = durableComparator(node.stack)
+  const earlierStates: NodeState[] = []
+  let early: number | undefined
+  const look = (soFar: Pick<NodeStep, 'state' | 'effects'>): void => {
+    early ??= sameDurable(state, soFar.state) ? soFar.effects.length : 0
+  }
+  const checkpoint = header.sendsBefore === undefined ? undefined : { signal: header.sendsBefore, look }
 
   function replay(event: Event): Replayed | ReplayFailure {
     const disorder = outOfOrder(event)
@@ -84,8 +115,9 @@ export function beginIncarnation(
     if ('why' in outside) return { ok: false, ...outside }
     const result = step(event, outside)
     if (kind !== 'start' || !result.ok) return result
-    const unsaved = disk !== undefined && keptDifference(disk[0], encodeKept(node.stack, before)) !== undefined
-    return { ...result, kept: before, unsaved }
+    const unsaved =
+      disk !== undefined && !lostTail && keptDifference(disk.states[0], encodeKept(node.stack, before)) !== undefined
+    return { ...result, kept: before, unsaved, lostTail }
   }
 
   function outOfOrder(event: Event): ReplayFailure | undefined {
@@ -104,8 +136,9 @@ export function beginIncarnation(
     const path: JsonPath = ['input', 'kept']
     const fresh = initialState(node)
     const restored = kept ?? encodeKept(node.stack, fresh)
-    if (disk?.every(one => keptDifference(one, restored))) {
-      const difference = keptDifference(disk[0], restored)
+    lostTail = disk?.states.every(one => keptDifference(one, restored)) ?? false
+    if (disk && lostTail && !disk.mayBeLater(restored)) {
+      const difference = keptDifference(disk.states[0], restored)
       const where = difference?.path.join('.')
       const why = `${where} was restored as ${show(difference?.found)}, but stored as ${show(difference?.expected)}`
       return { path: kept ? [...path, ...(difference?.path ?? [])] : ['input'], why }
@@ -120,19 +153,20 @@ export function beginIncarnation(
     const disabled = whyDisabled(outside)
     if (disabled) return { ok: false, path: ['input'], why: disabled }
     let result: NodeStep
+    early = undefined
     try {
-      result = nodeStep(configured, state, input, machine === undefined ? {} : { machine })
+      result = nodeStep(configured, state, input, { machine, before: checkpoint })
     } catch (error) {
       if (!(error instanceof Breach)) throw error
       return { ok: false, path: ['input'], why: `runtime error in the spec at ${error.message}` }
     }
-    if (event.digest !== digest(result.state) || !effectsMatch(event, result)) {
+    if (!compact && (event.digest !== digest(result.state) || !effectsMatch(event, result))) {
       const explanation = explain(configured, state, outside, event)
       const { why, path, expected, found } = explanation
       return { ok: false, why, path, explanation, ...(expected && { expected }), ...(found && { found }) }
     }
     advance(event, result.state)
-    return { ok: true, step: result, outside }
+    return { ok: true, step: result, outside, before, early: early ?? 0 }
   }
 
   /** Compares the effects as text first, which succeeds for most lines that the recorder wrote. */
@@ -152,7 +186,7 @@ export function beginIncarnation(
   function withoutStep(event: Event): Replayed | ReplayFailure {
     const { input } = event
     if (event.effects.length > 0) return { ok: false, path: ['effects'], why: `a ${input.kind} has no effects` }
-    if (event.digest !== digest(state))
+    if (!compact && event.digest !== digest(state))
       return {
         ok: false,
         path: ['digest'],
@@ -168,6 +202,8 @@ export function beginIncarnation(
   }
 
   function advance(event: Event, next: NodeState): void {
+    if (!compact && !sameDurable(state, next) && earlierStates.push(state) > rememberedStates) earlierStates.shift()
+    for (const one of event.seen ?? []) if (one.kind === 'save') usesReserve = !one.calls.includes('rename')
     before = state
     state = next
     index++
@@ -182,7 +218,21 @@ export function beginIncarnation(
     state: () => state,
     configured: () => configured,
     stopped: () => stopped,
-    onDisk: () => [encodeKept(node.stack, state), ...(stopped ? [] : [encodeKept(node.stack, before)])],
+    nextIndex: () => index,
+    onDisk: () => ({
+      states: (stopped ? [state] : [state, before]).map(one => encodeKept(node.stack, one)),
+      mayBeLater: restored =>
+        usesReserve ||
+        (!stopped &&
+          [initialState(node), ...earlierStates].every(one => keptDifference(encodeKept(node.stack, one), restored))),
+    }),
+    differsFrom: ({ resumes }) => {
+      const difference = firstDifference(encodeSnapshot(node.stack, state), resumes?.state)
+      return (
+        difference &&
+        `the snapshot before this event has ${show(difference.found)} in ${difference.path.join('.')}, but the steps give ${show(difference.expected)}`
+      )
+    },
   }
 }
 

@@ -1,6 +1,8 @@
 import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { NodeId, Site } from '../../../src/core/machine.ts'
 import type { Temporal } from '../../../src/lang/tree.ts'
+import type { Traffic } from './link.ts'
+import type { Fault, Tally } from './runtime/rules.ts'
 
 /** The verdict on a recorded run. */
 export type Judgement =
@@ -23,17 +25,39 @@ export interface Coverage {
   readonly addresses?: Readonly<Record<string, string>>
   readonly lives: number
   readonly crashes: number
-  /** The number of messages received from untraced nodes, whose sending cannot be verified. */
+  /** The number of messages received whose sending no trace covers. */
   readonly unverified: number
   readonly properties: readonly string[]
   /** The checks that were skipped, with reasons. */
   readonly notes: readonly string[]
+  /** The times of the first and the last event that were checked. This and the next three are absent for plain traces. */
+  readonly period?: { readonly from: number; readonly until: number }
+  readonly gaps?: readonly Gap[]
+  readonly runtime?: RuntimeSummary
+  /** What the traces cannot show of the runtime. */
+  readonly unobserved?: readonly string[]
   /** This and the following fields are set for a user's own machines, whose runs are checked as a whole. */
   readonly model?: string
   /** The evidence by which the steps of different nodes were ordered. */
   readonly order?: 'lines' | 'times' | 'messages'
   /** Absent when a step was not the spec's. */
   readonly outcomes?: readonly Outcome[]
+}
+
+/** A time for which a node's steps are not in the traces. Without `from` or `until`, it reaches beyond them. */
+export interface Gap {
+  readonly node: NodeId
+  readonly from?: number
+  readonly until?: number
+  readonly why: string
+}
+
+/** What the runtime and its environment did. Times are milliseconds. */
+export interface RuntimeSummary extends Readonly<Tally>, Readonly<Traffic> {
+  /** The clocks of two nodes differed by at least this much. */
+  readonly clockOffset: number
+  /** What the models assume about each of these. */
+  readonly assumptions: Readonly<Record<'network' | 'pauses' | 'clocks', string>>
 }
 
 /** The result for one property, or for the assertions of one monitor. */
@@ -64,6 +88,8 @@ export interface Rejection {
   /** A one-line description of the input. */
   readonly input: string
   readonly why: string
+  /** The rule for the runtime that the event breaks, if the reducers agree with it. */
+  readonly rule?: Fault['rule']
   /** The guard, condition or assignment of the spec that explains the difference. */
   readonly site?: Site
   /** For a plain trace: the spec's handler of the input. */

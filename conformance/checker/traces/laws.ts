@@ -1,13 +1,66 @@
-import { type AnyMachine, Breach } from '../../../src/core/machine.ts'
+import { type AnyMachine, Breach, type Named, type NodeId } from '../../../src/core/machine.ts'
+import type { NodeState, Stack } from '../../../src/core/stack.ts'
 import type { TModel, TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
-import { lawsOneByOne, stepper } from '../broken-laws.ts'
-import type { Laws } from './conform.ts'
+import { type BrokenLaw, lawsOneByOne, stepper } from '../broken-laws.ts'
 import { checkHistory } from './history/check.ts'
+import type { History } from './history/history.ts'
 import { orderOf } from './history/order.ts'
+import type { Coverage, Judgement, Rejection } from './judgement.ts'
 import { hasUserMachine } from './own.ts'
 import { modelFor, propertyChecker } from './properties.ts'
 import { readsOf } from './reads.ts'
+
+/** The reducers and properties that traces are checked against. */
+export interface Laws {
+  /** A node may have run corosync between a stop and its next start, so its messages from that time are not verified. */
+  readonly mixed?: boolean
+  /** Other releases that some nodes or incarnations ran. */
+  readonly others?: readonly Laws[]
+  /** Returns the reducer with this name and source hash, or the reason why it is unavailable. */
+  readonly machineOf: (name: string, hash: string) => AnyMachine | { readonly missing: string }
+  /** Creates the checker for a run of these stacks. It skips the monitors and properties named in `without`. */
+  readonly judgeOf: (
+    stacks: readonly Stack[],
+    model: string | undefined,
+    without: ReadonlySet<string>,
+  ) => PropertyChecker | { readonly none: string }
+  /** Returns a checker for a user's own machines, which then replaces that of `judgeOf`. */
+  readonly historyJudgeOf?: (stacks: readonly Stack[], model: string | undefined) => HistoryChecker | undefined
+}
+
+/** Checks the properties once all steps are known. */
+export interface HistoryChecker {
+  readonly model: TModel
+  readonly check: (history: History, coverage: Coverage) => Judgement
+}
+
+/** Checks monitors and invariants over all nodes, event by event. */
+export interface PropertyChecker {
+  readonly properties: readonly string[]
+  readonly notes: readonly string[]
+  /** Registers the stack of a node. It is called before the node's first event. */
+  readonly runs?: (node: NodeId, stack: Stack) => void
+  /** The assertions of monitors that raised a runtime error. The others were still checked. */
+  readonly broken?: () => readonly BrokenLaw[]
+  readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Violation | undefined
+  readonly down: (node: NodeId, crashed: boolean) => Violation | undefined
+  readonly stateLost?: (node: NodeId) => Violation | undefined
+  /** Steps of this node may be missing. If its trace certainly has a gap, the monitors that cannot allow for that are given up. */
+  readonly unrecorded?: (node: NodeId, isGap: boolean) => void
+  /** The trace of this node goes on from a snapshot. */
+  readonly resumed?: (node: NodeId, state: NodeState) => void
+  /** Evaluates every invariant in the present state. */
+  readonly recheck?: () => Violation | undefined
+}
+
+export interface Violation {
+  readonly property: string
+  readonly why: string
+  readonly site?: Rejection['site']
+  /** The property raised a runtime error, which `why` describes. That is a bug in Muster. */
+  readonly broken?: boolean
+}
 
 /** Links the machines and models of a program. A trace of another version of a machine is not checked. */
 export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
@@ -27,8 +80,11 @@ export async function lawsOf(program: TProgram, model?: string): Promise<Laws> {
       const found = modelFor(stacks, { program, machineOf, model: model ?? named })
       if ('none' in found || !stacks.some(stack => hasUserMachine(stack.machines))) return undefined
       const subject = { program, machineOf, model: found, alone: model !== undefined }
-      return (history, coverage) =>
-        checkHistory({ ...subject, history }, orderOf(history, found.world.duplicating > 0), coverage)
+      return {
+        model: found,
+        check: (history, coverage) =>
+          checkHistory({ ...subject, history }, orderOf(history, found.world.duplicating > 0), coverage),
+      }
     },
     judgeOf: (stacks, named, without) => {
       const monitors: ReturnType<typeof faultTolerant>[] = []

@@ -13,7 +13,7 @@ import { show } from '../../../src/explore/model/difference.ts'
 import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
 import { type ConditionWorld, compileConditions } from './conditions.ts'
-import type { PropertyChecker, Violation } from './conform.ts'
+import type { PropertyChecker, Violation } from './laws.ts'
 import { actorPrefix, type Reads, readsOf, restrictToActor } from './reads.ts'
 
 interface CheckerOptions {
@@ -86,8 +86,8 @@ interface StackLayout {
 
 class Properties {
   readonly #model: TModel
-  readonly #monitors: { readonly machine: AnyMachine; readonly context: Context<unknown>; state: MachineState }[]
-  readonly #invariants: readonly Invariant[]
+  #monitors: { readonly machine: AnyMachine; readonly context: Context<unknown>; state: MachineState }[]
+  #invariants: readonly Invariant[]
   /** For each field that invariants read, whether the last step changed it. */
   readonly #changed: boolean[] = []
   readonly #fields: readonly MachineFields[]
@@ -96,7 +96,9 @@ class Properties {
   readonly #layouts = new Map<NodeId, StackLayout>()
   /** The stack that each node runs, or is about to start. */
   readonly #stacks = new Map<NodeId, Stack>()
-  readonly #skipped: readonly string[]
+  readonly #skipped: string[]
+  /** The names of the monitors and invariants that are being checked. */
+  readonly #names: string[] = []
   readonly #states = new Map<NodeId, NodeState>()
   readonly #up = new Set<NodeId>()
   #nodes: readonly NodeId[] = []
@@ -149,7 +151,8 @@ class Properties {
       ...model.properties
         .filter(one => one.temporal !== 'always')
         .map(one => `${one.name} (${one.temporal}) cannot be decided on a finite prefix of one run`),
-    ]
+    ].map(note => `${model.name}: ${note}`)
+    this.#rename()
   }
 
   #world(): ConditionWorld {
@@ -171,16 +174,45 @@ class Properties {
   checker(): PropertyChecker {
     const timed = this.#monitors.some(({ machine }) => machine.hears.some(shape => shape.name === 'RecordedAt'))
     return {
-      properties: [
-        ...this.#model.monitors.map(monitor => monitor.name),
-        ...this.#invariants.map(({ property }) => property.name),
-      ],
-      notes: this.#skipped.map(note => `${this.#model.name}: ${note}`),
+      properties: this.#names,
+      notes: this.#skipped,
       runs: (node, stack) => void this.#stacks.set(node, stack),
       after: (node, state, signals, time = 0) =>
         this.#after(node, state, timed ? [rec({ kind: 'RecordedAt', time: Math.floor(time) }), ...signals] : signals),
       down: (node, crashed) => this.#down(node, crashed),
       stateLost: node => this.#notifyMonitors(rec({ kind: 'StateLost' }), node),
+      unrecorded: (node, isGap) => this.#unrecorded(node, isGap),
+      resumed: (node, state) => this.#resumed(node, state),
+      recheck: () => this.#checkAll(),
+    }
+  }
+
+  #rename(): void {
+    const names = [...this.#monitors.map(one => one.machine.name), ...this.#invariants.map(one => one.property.name)]
+    this.#names.splice(0, Infinity, ...names)
+  }
+
+  #unrecorded(node: NodeId, isGap: boolean): void {
+    this.#states.delete(node)
+    this.#regroup()
+    this.#notifyMonitors(rec({ kind: 'Unrecorded' }), node)
+    const tolerant = this.#monitors.filter(({ machine }) => machine.hears.some(shape => shape.name === 'Unrecorded'))
+    if (!isGap || tolerant.length === this.#monitors.length) return
+    const before = [...this.#names]
+    this.#monitors = tolerant
+    this.#invariants = this.#invariants.filter(one => !one.monitors)
+    this.#rename()
+    const given = before.filter(name => !this.#names.includes(name))
+    this.#skipped.push(`${given.join(', ')}, from the first gap of node ${node} on: they need the whole history`)
+  }
+
+  /** The signal `ResumedM` gets its fields from those of the machine `M`. */
+  #resumed(node: NodeId, state: NodeState): void {
+    const shapes = this.#monitors.flatMap(one => one.machine.hears)
+    for (const [i, { name }] of this.#stacks.get(node)?.machines.entries() ?? []) {
+      const shape = shapes.find(one => one.name === `Resumed${name}`)
+      const fields = shape?.fields.map(field => [field.name, (state[i] as unknown as Fields)[field.name]]) ?? []
+      if (shape) this.#notifyMonitors(rec({ kind: shape.name, ...(Object.fromEntries(fields) as object) }), node)
     }
   }
 
@@ -194,10 +226,9 @@ class Properties {
       this.#up.add(node)
       this.#regroup()
     }
-    for (const signal of signals) {
-      const failed = this.#notifyMonitors(signal, node)
-      if (failed) return failed
-    }
+    // Monitors get every signal, because a violation before the window does not end the check.
+    const violation = signals.map(signal => this.#notifyMonitors(signal, node)).find(Boolean)
+    if (violation) return violation
     if (started || !before) return this.#checkAll()
     this.#actor = node
     this.#markChanged(node, before, state)

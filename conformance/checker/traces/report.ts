@@ -1,11 +1,12 @@
 import pc from 'picocolors'
 import type { Judgement, Rejection } from './judgement.ts'
+import { plural, runtimeLines, timeText } from './runtime/report.ts'
+import { rules } from './runtime/rules.ts'
 
 /** Formats a verdict as the command prints it. */
 export function report(judgement: Judgement): string {
   const { events, nodes, lives, crashes, unverified, properties, notes, outcomes = [] } = judgement
   const lines: string[] = []
-  const plural = (n: number, what: string) => `${n} ${what}${n === 1 ? '' : 's'}`
   const extent = `${plural(events, 'event')} of ${plural(nodes.length, 'node')} with ${plural(lives, 'process start')}, ${plural(crashes, 'crash').replace('crashs', 'crashes')}`
   switch (judgement.judgement) {
     case 'accepted':
@@ -23,8 +24,9 @@ export function report(judgement: Judgement): string {
   }
   if (properties.length > 0) lines.push(`  checked against: ${properties.join(', ')}`)
   lines.push(...ofModel(judgement))
-  if (unverified > 0) lines.push(`  ${plural(unverified, 'message')} came from nodes without a trace here`)
-  for (const note of notes) lines.push(`  not checked: ${note}`)
+  lines.push(...runtimeLines(judgement))
+  if (unverified > 0) lines.push(`  ${plural(unverified, 'message')} came from nodes without a trace of that time`)
+  for (const note of [...notes, ...(judgement.unobserved ?? [])]) lines.push(`  not checked: ${note}`)
   return `${lines.join('\n')}\n`.replace(/(?<=\b(?:node|from|to) )\d+\b/g, id => judgement.addresses?.[id] ?? id)
 }
 
@@ -44,10 +46,11 @@ const maxConditionsShown = 8
 function rejected(one: Rejection): string[] {
   const lines = [
     `${pc.red('rejected')} at ${one.file}:${one.line}:${one.column}, event ${one.index} of node ${one.node}` +
-      `${one.incarnation > 0 ? ` (incarnation ${one.incarnation})` : ''}${one.time === 0 ? '' : `, ${one.time} ms`}: ${one.input}`,
+      `${one.incarnation > 0 ? ` (incarnation ${one.incarnation})` : ''}${one.time === 0 ? '' : `, ${timeText(one.time)}`}: ${one.input}`,
     `  ${one.why}`,
   ]
   if (one.expected !== undefined) lines.push(`  expected: ${one.expected}`, `  found:    ${one.found ?? 'nothing'}`)
+  if (one.rule) lines.push(`  rule ${one.rule}: ${rules[one.rule]}`)
   const { handler } = one
   if (handler) lines.push(`  handler ${handler.file}:${handler.line}:${handler.column}: ${handler.text}`)
   if (one.site) {

@@ -53,6 +53,7 @@ function recorded(name: string, steps: number): [string, string] {
   host.sendSignal(rec({ kind: 'Add', n: 2 }))
   host.configure('Adder', { factor: 3 })
   for (let i = 0; i < steps; i++) host.sendSignal(rec({ kind: 'Add', n: 1 }))
+  time += 1000
   expect(host.fire('Adder', rec({ kind: 'rest', n: 2 }))).toBe(true)
   host.stop(true)
   trace.close()
@@ -71,15 +72,15 @@ test('a long trace stays within its limit, and is replayed from a snapshot with 
   for (const given of [files, [files[0]], [files[1]]])
     expect(conform(given, laws)).toMatchObject({
       judgement: 'accepted',
-      notes: [expect.stringContaining('begins at a rotation')],
+      gaps: expect.arrayContaining([expect.objectContaining({ why: 'its trace begins while it runs' })]),
     })
 })
 
-test('an edited snapshot is rejected, and one of other types or a gap between files is an error', () => {
+test('an edited snapshot is rejected, one of other types is an error, and a gap between files is named', () => {
   const [file] = recorded('edited', 500)
   const text = readFileSync(file, 'utf8')
   copyFileSync(recorded('early', 25)[1], `${file}.1`)
-  expect(JSON.stringify(conform([file, `${file}.1`], laws))).toMatch(/undetermined.*does not continue/)
+  expect(JSON.stringify(conform([file, `${file}.1`], laws))).toMatch(/accepted.*a part of its trace is missing/)
   writeFileSync(file, text.replace('"total":', '"total":1'))
   expect(conform([file], laws).judgement).toBe('rejected')
   writeFileSync(file, text.replace('"Used"', '"Gone"'))

@@ -1,58 +1,56 @@
+import path from 'node:path'
+import type { NodeId } from '../../../src/core/machine.ts'
 import type { Header } from '../../../src/trace/format.ts'
-import { type Line, problemAt, readTrace } from '../../../src/trace/read.ts'
+import { type Line, readTrace } from '../../../src/trace/read.ts'
+import { parseSegmentName, segmentsOver, type Window } from '../../../src/trace/segments.ts'
 
-interface Segment {
-  readonly lines: Iterable<Line>
-  readonly header: Header | undefined
-  /** The time of its first event. */
+/** Files that follow one another. */
+interface Sequence {
+  readonly files: readonly string[]
+  /** These describe its first header and event. */
+  readonly node: NodeId | undefined
+  readonly incarnation: number
   readonly time: number
 }
 
-/** The lines of each trace. Files that were rotated from one are joined again, in whatever order they are given. */
-export function joinSegments(files: readonly string[]): Iterator<Line>[] {
-  const segments = files.map(open)
-  if (!segments.some(one => one.header?.resumes)) return segments.map(one => one.lines[Symbol.iterator]())
-  const chains: Segment[][] = []
-  for (const segment of segments.toSorted((a, b) => a.time - b.time)) {
-    const chain = segment.header?.resumes && chains.findLast(([first]) => first?.header?.node === segment.header?.node)
-    if (chain) chain.push(segment)
-    else chains.push([segment])
-  }
-  return chains.map(joined)
+/** Groups files by the node with which they begin, and sorts each group. Segments of a store outside the window are left out. */
+export function chainsOf(files: readonly string[], window: Window = {}): string[][] {
+  const stores = new Map<string, string[]>()
+  for (const file of files.filter(parseSegmentName).sort()) append(stores, path.dirname(file), [file])
+  const sequences = [
+    ...files.filter(file => !parseSegmentName(file)).map(file => [file]),
+    ...[...stores.values()].flatMap(all => (isOneRecording(all) ? [segmentsOver(all, window)] : all.map(one => [one]))),
+  ].map(sequenceOf)
+  const chains = new Map<NodeId | Sequence, string[]>()
+  for (const one of sequences.sort((a, b) => a.time - b.time || a.incarnation - b.incarnation))
+    append(chains, one.node ?? one, one.files)
+  return [...chains.values()]
 }
 
-/** Each file is read once, since it may be a pipe. */
-function open(file: string): Segment {
-  const rest = readTrace(file)
-  const ahead = [rest.next(), rest.next()].flatMap(one => (one.done ? [] : [one.value]))
-  const [first, second] = ahead
-  function* lines(): Generator<Line> {
-    yield* ahead
-    yield* rest
-  }
-  return {
-    lines: lines(),
-    header: first?.kind === 'header' ? first.header : undefined,
-    time: second?.kind === 'event' ? second.event.time : Number.MAX_VALUE,
-  }
+export function* linesOf(files: readonly string[]): Generator<Line> {
+  for (const file of files) yield* readTrace(file)
 }
 
-/** Concatenates rotated files, and drops each header that only resumes the previous file. */
-function* joined(chain: readonly Segment[]): Generator<Line> {
-  let incarnation: number | undefined
-  let next = 0
-  for (const { lines } of chain)
-    for (const line of lines) {
-      if (line.kind === 'event') next = line.event.index + 1
-      if (line.kind === 'header') {
-        const { resumes, node } = line.header
-        if (resumes && incarnation !== undefined) {
-          if (line.header.incarnation === incarnation && resumes.index === next) continue
-          const why = `this file does not continue the previous one of node ${node}: check them separately`
-          return yield { kind: 'problem', diagnostic: problemAt(line.at, 'TR003', ['resumes', 'index'], why) }
-        }
-        incarnation = line.header.incarnation
-      }
-      yield line
-    }
+export function firstHeaderOf(files: readonly string[]): Header | undefined {
+  const [first] = linesOf(files)
+  return first?.kind === 'header' ? first.header : undefined
+}
+
+/** Segments of several nodes that were copied into one folder repeat or skip numbers. */
+function isOneRecording(segments: readonly string[]): boolean {
+  const numbers = segments.map(file => parseSegmentName(file)?.number ?? 0)
+  return numbers.every((number, i) => i === 0 || number === (numbers[i - 1] as number) + 1)
+}
+
+function sequenceOf(files: readonly string[]): Sequence {
+  const [first, second] = linesOf(files)
+  const header = first?.kind === 'header' ? first.header : undefined
+  const time = second?.kind === 'event' ? second.event.time : second?.kind === 'header' ? 0 : Number.MAX_VALUE
+  return { files, node: header?.node, incarnation: header?.incarnation ?? 0, time }
+}
+
+function append<Key>(groups: Map<Key, string[]>, name: Key, files: readonly string[]): void {
+  const group = groups.get(name) ?? []
+  groups.set(name, group)
+  for (const file of files) group.push(file)
 }

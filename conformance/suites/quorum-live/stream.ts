@@ -7,7 +7,7 @@ import { ringName } from '../../../src/runtime/ring/ring-name.ts'
 import { nodeInfoFlags } from '../../../src/specs/externs/services.ts'
 import type { Header } from '../../../src/trace/format.ts'
 import { readTrace } from '../../../src/trace/read.ts'
-import { beginIncarnation, type Incarnation, type Kept } from '../../checker/traces/incarnation.ts'
+import { beginIncarnation, type Disk, type Incarnation } from '../../checker/traces/incarnation.ts'
 import { inputs } from '../../checker/traces/inputs.ts'
 import { type LogEntry, readLog } from '../quorum/read-log.ts'
 import { votequorumService } from '../quorum/replay-log.ts'
@@ -63,7 +63,7 @@ export function streamOfTrace(file: string, stack: Stack, confAt: (time: number)
   const entries: Entry[] = []
   const taken = inputs()
   let incarnation: Incarnation | undefined
-  let disk: readonly Kept[] | undefined
+  let disk: Disk | undefined
   let header: Header | undefined
   let ring = ''
   for (const line of readTrace(file)) {

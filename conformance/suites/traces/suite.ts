@@ -1,13 +1,11 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
-import { gunzipSync } from 'node:zlib'
 import type { TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, loadSpecs, packageRoot } from '../../../src/specs/load.ts'
 import { conform } from '../../checker/traces/conform.ts'
 import type { Judgement } from '../../checker/traces/judgement.ts'
 import { lawsOf } from '../../checker/traces/laws.ts'
-import { recordedBy } from '../../checker/traces/recorded-by.ts'
+import { conformAcrossReleases } from '../../checker/traces/releases.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { record } from './recordings.ts'
 
@@ -50,15 +48,7 @@ export async function traces(): Promise<SuiteResult> {
 
 /** Checks one trace. Gzipped traces come from earlier releases, and are never regenerated. */
 async function check(file: string): Promise<Judgement> {
-  if (!file.endsWith('.gz')) return conform([file], await lawsOf(await shipped()))
-  const folder = mkdtempSync(path.join(tmpdir(), 'muster-earlier-'))
-  const plain = path.join(folder, path.basename(file, '.gz'))
-  try {
-    writeFileSync(plain, gunzipSync(readFileSync(file)))
-    return conform([plain], await lawsOf(await recordedBy([plain], await shipped())))
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  return (file.endsWith('.gz') ? conformAcrossReleases : conform)([file], await lawsOf(await shipped()))
 }
 
 /** Regenerates the recordings in traces/. */

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'c00e25039e069768d197e12cb0a970d27c9bb1a1f4c1ca10bb675c8f5fd3d948',
+  hash: 'a90fa5bd6b9a141f0ff58a6009e3a3e2522ce6e41535e82261101c56a2ed5057',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '8a44016a89abc669669f596d7cb72ec612a3a267c5b0d6c8560fa18ae42ce512',
+  hash: '32b8112f917b227337c1f0c9eaf8682c07f1e0108d4fbaa72e0fbdb80d665fda',
   config: settings.fields,
   phases: [],
   state: rules.state,

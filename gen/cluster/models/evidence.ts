@@ -13,7 +13,9 @@ import {
   has,
   indices,
   keysOf,
+  only,
   put,
+  size,
   union,
   without,
 } from '../../../src/core/ops.ts'
@@ -26,9 +28,11 @@ import {
   configure,
   firstState,
   ignoring,
+  onlyFor,
   takeStep,
 } from '../../../src/core/reduce.ts'
-import { type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Released, ReleasedShape } from '../../cluster/controller.ts'
 import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from '../../cluster/fencer.ts'
@@ -43,11 +47,15 @@ import {
   ObeyShape,
   type Planned,
   PlannedShape,
+  type Replica,
+  ReplicaShape,
 } from '../../cluster/messages.ts'
+import { type Own, OwnShape, lastAction } from '../../cluster/outcomes.ts'
 import { type Role, RoleShape, activated, deactivated, withinLimit } from '../../cluster/properties.ts'
 import { type RemoteStarted, RemoteStartedShape } from '../../cluster/remote-executor.ts'
 import { type Work_, topOf } from '../../policy/state.ts'
 import { promotedMax } from '../../policy/unpack/resources.ts'
+import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import { type Regular, RegularShape } from '../../totem/types.ts'
 
 /**
@@ -58,17 +66,41 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 const file = 'spec/cluster/models/evidence.mu'
 const { itemAt, valueAt } = partialOps(file)
 
+/** spec/cluster/models/evidence.mu:33 */
+export type ResumedController = Rec & {
+  readonly kind: 'ResumedController'
+  readonly own: Own
+  readonly replica: Replica
+}
+
+/** spec/cluster/models/evidence.mu:34 */
+export type ResumedRemoteExecutor = Rec & { readonly kind: 'ResumedRemoteExecutor' }
+
+export const ResumedControllerShape: RecordShape = {
+  kind: 'record',
+  name: 'ResumedController',
+  tag: true,
+  fields: [{ name: 'own', shape: OwnShape }, { name: 'replica', shape: ReplicaShape }],
+}
+
+export const ResumedRemoteExecutorShape: RecordShape = {
+  kind: 'record',
+  name: 'ResumedRemoteExecutor',
+  tag: true,
+  fields: [],
+}
+
 const Role$ = maker<Role>('resource', 'promoted')
 
 /**
  * How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
- * (spec/cluster/models/evidence.mu:14)
+ * (spec/cluster/models/evidence.mu:16)
  */
 export function limitsIn(work: Work_): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '17:20')
-    const top = itemAt(work.resources, topOf(work, r), '18:15')
+    const resource = itemAt(work.resources, r, '19:20')
+    const top = itemAt(work.resources, topOf(work, r), '20:15')
     if (resource.sort === 'Primitive' && !resource.device && (resource.needs === 'Fencing' || !work.options.fencing)) {
       if (top.sort !== 'Clone') {
         const key = Role$({ resource: resource.name, promoted: false })
@@ -91,6 +123,10 @@ export interface RecordedActivityState {
   /** The most recent limits of any member. They apply to satellites, which compute no transition. */
   readonly latest: SortedMap<Role, number>
   readonly fences: boolean
+  /** The nodes that have crashed before any plan showed whether the cluster fences. */
+  readonly crashed: SortedSet<NodeId>
+  /** The nodes whose results are known only as far as a recorded member delivers them. */
+  readonly unrecorded: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -105,6 +141,8 @@ function freshOfRecordedActivity(): RecordedActivityState {
     limits: emptyMap<NodeId, SortedMap<Role, number>>(),
     latest: emptyMap<Role, number>(),
     fences: true,
+    crashed: emptySet<NodeId>(),
+    unrecorded: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -116,6 +154,8 @@ function copyOfRecordedActivity(state: RecordedActivityState): Open<RecordedActi
     limits: state.limits,
     latest: state.latest,
     fences: state.fences,
+    crashed: state.crashed,
+    unrecorded: state.unrecorded,
     armed: state.armed,
   }
 }
@@ -127,63 +167,105 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .with('Planned', () => (x, { body, at }) => onPlanned(x, body as Planned, at))
     .with('Finished', () => (x, { body, at }) => onFinished(x, body as Finished, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
-    .with('Announced', () => (x, { body, at }) => onAnnounced(x, body as Announced, at))
+    .with('Announced', () => onlyFor(
+      'word',
+      ['Fenced', 'Ran', 'Relays', 'Brings'],
+      'the message ends no activity',
+      (x, { body, at }) => onAnnounced(x, body as Announced, at),
+    ))
     .with('Obey', () => (x, { body, at }) => onObey(x, body as Obey, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
+    .with('FirstCib', () => (x, { at }) => onFirstCib(x, at))
+    .with('RemoteStarted', () => (x, { at }) => onRemoteStarted(x, at))
+    .with('ResumedRemoteExecutor', () => (x, { at }) => onResumedRemoteExecutor(x, at))
+    .with('ResumedController', () => (x, { body, at }) => onResumedController(x, body as ResumedController, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:42 */
+/** spec/cluster/models/evidence.mu:59 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
-  state.limits = x.wrote(1, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(2, valueAt(state.limits, node, '44:15'))
-  state.fences = x.wrote(3, transition.work.options.startupFencing)
+  state.limits = x.wrote(3, put(state.limits, node, limitsIn(transition.work)))
+  state.latest = x.wrote(4, valueAt(state.limits, node, '61:15'))
+  state.fences = x.wrote(5, transition.work.options.startupFencing)
+  if (x.asked(6, !state.fences)) {
+    clearAll(x, state.crashed)
+  }
+  state.crashed = x.wrote(7, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/evidence.mu:47 */
+/** spec/cluster/models/evidence.mu:66 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
-  if (!x.asked(4, ending.status === 0 && job.task !== 'notify')) return x.refuse(4)
+  if (!x.asked(8, ending.status === 0 && job.task !== 'notify')) return x.refuse(8)
   const started2 = Role$({ resource: job.name, promoted: false })
   const primary = alter(started2, { promoted: true })
   const role = job.task === 'promote' || ending.code === 8 ? primary : started2
-  if (x.asked(5, ending.code === 7 || job.task === 'stop' && ending.code === 0)) {
-    state.active = x.wrote(6, deactivated(state.active, setOf<Role>([started2, primary]), node))
-  } else if (x.asked(7, among<number>(ending.code, 0, 8))) {
-    state.active = x.wrote(8, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
+  if (x.asked(9, ending.code === 7 || job.task === 'stop' && ending.code === 0)) {
+    state.active = x.wrote(10, deactivated(state.active, setOf<Role>([started2, primary]), node))
+  } else if (x.asked(11, among<number>(ending.code, 0, 8))) {
+    state.active = x.wrote(12, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
     const most = get(state.limits, node) ?? state.latest
     // the resource was only found active, or has no limit
-    if (!x.asked(9, among<string>(job.task, 'start', 'promote') && has(keysOf(most), role))) return x.refuse(9)
-    x.assert(10, 'once', withinLimit(state.active, role, valueAt(most, role, '59:46')))
+    if (!x.asked(13, among<string>(job.task, 'start', 'promote') && has(keysOf(most), role))) return x.refuse(13)
+    x.assert(14, 'once', withinLimit(state.active, role, valueAt(most, role, '78:46')))
   }
 }
 
-/** spec/cluster/models/evidence.mu:62 */
+/** spec/cluster/models/evidence.mu:81 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
   node: NodeId,
 ): void {
-  if (x.asked(11, done2 && action !== 'on')) {
+  if (x.asked(15, done2 && action !== 'on')) {
     clear(x, target)
   }
 }
 
-/** The fencer's own trace may be missing. (spec/cluster/models/evidence.mu:66) */
-function onAnnounced(x: RecordedActivityWork, { word: msg }: Announced, node: NodeId): void {
-  if (!x.asked(12, msg.kind === 'Fenced')) return x.refuse(12) // the input does not report a fenced node
-  if (msg.kind === 'Fenced') {
-    const { node: target, done: done2 } = msg
-    if (!x.asked(13, done2)) return x.refuse(13) // the input does not report a fenced node
-    clear(x, target)
-  } else {}
+/** spec/cluster/models/evidence.mu:84 */
+function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announced, node: NodeId): void {
+  const { state } = x
+  matched: {
+    if (msg.kind === 'Fenced') {
+      const { node: target, done: done2 } = msg
+      if (x.asked(16, done2)) {
+        clear(x, target)
+        break matched
+      }
+    }
+    if (msg.kind === 'Ran') {
+      const { job } = msg
+      if (x.asked(17, has(state.unrecorded, from2))) {
+        forget(x, from2, job.name)
+        break matched
+      }
+    }
+    if (msg.kind === 'Relays') {
+      const { satellite } = msg
+      if (x.asked(18, has(state.unrecorded, satellite))) {
+        clear(x, satellite)
+        break matched
+      }
+    }
+    if (msg.kind === 'Brings') {
+      if (x.asked(19, has(state.unrecorded, from2))) {
+        clearAll(x, state.unrecorded)
+        break matched
+      }
+    }
+    {
+      x.ignore('the message ends no activity')
+      break matched
+    }
+  }
 }
 
-/** spec/cluster/models/evidence.mu:70 */
+/** spec/cluster/models/evidence.mu:97 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
-  if (!x.asked(14, order.kind === 'ConfirmFenced')) return x.refuse(14) // the input does not report a fenced node
+  if (!x.asked(20, order.kind === 'ConfirmFenced')) return x.refuse(20) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node: target } = order
     clear(x, target)
@@ -192,19 +274,106 @@ function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
 
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:75)
+ * (spec/cluster/models/evidence.mu:102)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(15, !state.fences)) {
+  if (x.asked(21, !state.fences)) {
+    clear(x, node)
+  }
+  if (x.asked(22, size(state.limits) === 0)) {
+    state.crashed = x.wrote(23, union(state.crashed, setOf<NodeId>([node])))
+  }
+}
+
+/** spec/cluster/models/evidence.mu:106 */
+function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
+  const { state } = x
+  state.unrecorded = x.wrote(24, union(state.unrecorded, setOf<NodeId>([node])))
+  state.limits = x.wrote(25, dropKeys(state.limits, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/models/evidence.mu:110 */
+function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
+  const { state } = x
+  if (x.asked(26, has(state.unrecorded, node))) {
+    recordedAgain(x, node)
+  }
+}
+
+/** spec/cluster/models/evidence.mu:113 */
+function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
+  const { state } = x
+  if (x.asked(27, has(state.unrecorded, node))) {
+    recordedAgain(x, node)
+  }
+}
+
+/** spec/cluster/models/evidence.mu:116 */
+function onResumedRemoteExecutor(x: RecordedActivityWork, node: NodeId): void {
+  recordedAgain(x, node)
+}
+
+/** spec/cluster/models/evidence.mu:117 */
+function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedController, node: NodeId): void {
+  const { state } = x
+  recordedAgain(x, node)
+  state.latest = x.wrote(28, emptyMap<Role, number>())
+  if (!x.asked(29, replica.cluster.cib.quorate)) return x.refuse(29) // the node may have been fenced by isolation
+  for (const h of own.histories.items) {
+    const last2 = lastAction(h.outcomes)
+    matched: {
+      if (last2 !== null) {
+        if (x.asked(
+          30,
+          among<string>(last2.task, 'start', 'promote', 'demote', 'monitor') &&
+            h.outcomes.items.every(o => o.status === 0 && among<number>(o.code, 0, 8) && !o.latest),
+        )) {
+          state.active = x.wrote(
+            31,
+            activated(
+              state.active,
+              Role$({ resource: h.name, promoted: last2.task === 'promote' || last2.code === 8 }),
+              node,
+            ),
+          )
+          break matched
+        }
+      }
+      {
+        break matched
+      }
+    }
+  }
+}
+
+/** spec/cluster/models/evidence.mu:49 */
+function clear(x: RecordedActivityWork, node: NodeId): void {
+  const { state } = x
+  state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
+}
+
+/** spec/cluster/models/evidence.mu:50 */
+function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
+  for (const node of nodes.items) {
     clear(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:40 */
-function clear(x: RecordedActivityWork, node: NodeId): void {
+/**
+ * The node may know of stops and fencings that no recorded member has delivered.
+ * (spec/cluster/models/evidence.mu:54)
+ */
+function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
+  clearAll(x, state.unrecorded)
+  state.unrecorded = x.wrote(1, without(state.unrecorded, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/models/evidence.mu:94 */
+function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
+  const { state } = x
+  state.active = x.wrote(2, deactivated(state.active, only(keysOf(state.active), r => r.resource === resource), node))
 }
 
 const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
@@ -214,22 +383,38 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 40, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 1 */ { kind: 'assign', file, line: 43, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 2 */ { kind: 'assign', file, line: 44, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 3 */ { kind: 'assign', file, line: 45, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 4 */ { kind: 'when', file, line: 48, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
-  /* 5 */ { kind: 'if', file, line: 52, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
-  /* 6 */ { kind: 'assign', file, line: 53, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 54, column: 15, text: 'ending.code in { 0, 8 }' },
-  /* 8 */ { kind: 'assign', file, line: 55, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 9 */ { kind: 'when', file, line: 57, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 10 */ { kind: 'assert', file, line: 59, column: 20, text: 'withinLimit(active, role, most[role])' },
-  /* 11 */ { kind: 'if', file, line: 63, column: 8, text: 'done and action != "on"' },
-  /* 12 */ { kind: 'when', file, line: 67, column: 10, text: 'msg is Fenced(target, done, _) and done', reason: 'the input does not report a fenced node' },
-  /* 13 */ { kind: 'when', file, line: 67, column: 45, text: 'done', reason: 'the input does not report a fenced node' },
-  /* 14 */ { kind: 'when', file, line: 71, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 15 */ { kind: 'if', file, line: 76, column: 8, text: 'not fences' },
+  /* 0 */ { kind: 'assign', file, line: 49, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 1 */ { kind: 'assign', file, line: 56, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
+  /* 2 */ { kind: 'assign', file, line: 95, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 60, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 4 */ { kind: 'assign', file, line: 61, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 5 */ { kind: 'assign', file, line: 62, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 6 */ { kind: 'if', file, line: 63, column: 8, text: 'not fences' },
+  /* 7 */ { kind: 'assign', file, line: 64, column: 5, text: 'crashed := {}', field: 'crashed' },
+  /* 8 */ { kind: 'when', file, line: 67, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
+  /* 9 */ { kind: 'if', file, line: 71, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
+  /* 10 */ { kind: 'assign', file, line: 72, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 11 */ { kind: 'if', file, line: 73, column: 15, text: 'ending.code in { 0, 8 }' },
+  /* 12 */ { kind: 'assign', file, line: 74, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 13 */ { kind: 'when', file, line: 76, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 14 */ { kind: 'assert', file, line: 78, column: 20, text: 'withinLimit(active, role, most[role])' },
+  /* 15 */ { kind: 'if', file, line: 82, column: 8, text: 'done and action != "on"' },
+  /* 16 */ { kind: 'where', file, line: 87, column: 37, text: 'done' },
+  /* 17 */ { kind: 'where', file, line: 88, column: 37, text: 'from in unrecorded' },
+  /* 18 */ { kind: 'where', file, line: 89, column: 44, text: 'satellite in unrecorded' },
+  /* 19 */ { kind: 'where', file, line: 90, column: 31, text: 'from in unrecorded' },
+  /* 20 */ { kind: 'when', file, line: 98, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 21 */ { kind: 'if', file, line: 103, column: 8, text: 'not fences' },
+  /* 22 */ { kind: 'if', file, line: 104, column: 8, text: 'limits == {}' },
+  /* 23 */ { kind: 'assign', file, line: 104, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
+  /* 24 */ { kind: 'assign', file, line: 107, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
+  /* 25 */ { kind: 'assign', file, line: 108, column: 5, text: 'limits := limits - { node }', field: 'limits' },
+  /* 26 */ { kind: 'if', file, line: 111, column: 8, text: 'node in unrecorded' },
+  /* 27 */ { kind: 'if', file, line: 114, column: 8, text: 'node in unrecorded' },
+  /* 28 */ { kind: 'assign', file, line: 119, column: 5, text: 'latest := {}', field: 'latest' },
+  /* 29 */ { kind: 'when', file, line: 120, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
+  /* 30 */ { kind: 'where', file, line: 123, column: 13, text: 'last.task in { "start", "promote", "demote", "monitor" } and forall o in h.entries: o.status == 0 and o.code in { 0, 8 } and not o.isLastFailure' },
+  /* 31 */ { kind: 'assign', file, line: 125, column: 9, text: 'active := activated(active, Role(resource: h.name, promoted: last.task == "promote" or last.code == 8), node)', field: 'active' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -246,6 +431,8 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
     },
     { name: 'latest', shape: { kind: 'map', key: RoleShape, of: { kind: 'int' } }, durable: false },
     { name: 'fences', shape: { kind: 'bool' }, durable: false },
+    { name: 'crashed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'unrecorded', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh: freshOfRecordedActivity,
   react: reactOfRecordedActivity,
@@ -254,13 +441,13 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
 
 /**
  * A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
- * (spec/cluster/models/evidence.mu:32)
+ * (spec/cluster/models/evidence.mu:37)
  */
 export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityState> = {
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: 'e87b2ec5e5c97bc22a9aecbe66c30ad175c7e34385918cd1b135d721d5df7936',
+  hash: 'da5e3d440818266a9ecd21bda043e9020b32e134e363396675d8ec9ae5f2ffea',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -272,6 +459,11 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
     FencingOverShape,
     AnnouncedShape,
     ObeyShape,
+    UnrecordedShape,
+    FirstCibShape,
+    RemoteStartedShape,
+    ResumedRemoteExecutorShape,
+    ResumedControllerShape,
     { kind: 'record', name: 'crash', tag: true, fields: [] },
   ],
   sends: [],
@@ -325,21 +517,22 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .with('Planned', () => (x, { body, at }) => onPlannedOfRecordedFencing(x, body as Planned, at))
     .with('Shoot', () => (x, { body, at }) => onShoot(x, body as Shoot, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOverOfRecordedFencing(x, body as FencingOver, at))
-    .with('FirstCib', () => (x, { at }) => onFirstCib(x, at))
-    .with('RemoteStarted', () => (x, { at }) => onRemoteStarted(x, at))
+    .with('FirstCib', () => (x, { at }) => onFirstCibOfRecordedFencing(x, at))
+    .with('RemoteStarted', () => (x, { at }) => onRemoteStartedOfRecordedFencing(x, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecordedOfRecordedFencing(x, at))
     .with('Regular', () => (x, { body, at }) => onRegular(x, body as Regular, at))
     .with('Finished', () => (x, { body, at }) => onFinishedOfRecordedFencing(x, body as Finished, at))
     .with('Released', () => (x, { at }) => onReleased(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:88 */
+/** spec/cluster/models/evidence.mu:139 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:91 */
+/** spec/cluster/models/evidence.mu:142 */
 function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
@@ -347,7 +540,7 @@ function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: 
   }
 }
 
-/** spec/cluster/models/evidence.mu:94 */
+/** spec/cluster/models/evidence.mu:145 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -360,43 +553,53 @@ function onFencingOverOfRecordedFencing(
   state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:98 */
-function onFirstCib(x: RecordedFencingWork, node: NodeId): void {
+/** spec/cluster/models/evidence.mu:149 */
+function onFirstCibOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:99 */
-function onRemoteStarted(x: RecordedFencingWork, node: NodeId): void {
+/** spec/cluster/models/evidence.mu:150 */
+function onRemoteStartedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:104 */
+/**
+ * It may have restarted. Only the next plan shows how the cluster fences.
+ * (spec/cluster/models/evidence.mu:152)
+ */
+function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
+  const { state } = x
+  started(x, node)
+  state.isolates = x.wrote(8, true)
+}
+
+/** spec/cluster/models/evidence.mu:160 */
 function onRegular(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
-    8,
+    9,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '105:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '161:54')),
   )
 }
 
-/** spec/cluster/models/evidence.mu:107 */
+/** spec/cluster/models/evidence.mu:163 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
-    9,
+    10,
     'runsNothing',
     !has(keysOf(state.survivors), node) || job.interval === 0 || !among<number>(ending.code, 0, 8),
   )
 }
 
-/** spec/cluster/models/evidence.mu:110 */
+/** spec/cluster/models/evidence.mu:166 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
-  x.assert(10, 'neverExits', !has(keysOf(state.survivors), node))
+  x.assert(11, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:100 */
+/** spec/cluster/models/evidence.mu:156 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -410,17 +613,18 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 101, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 102, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 89, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 92, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 92, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 95, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 95, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 96, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assert', file, line: 105, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 9 */ { kind: 'assert', file, line: 108, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
-  /* 10 */ { kind: 'assert', file, line: 110, column: 47, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 157, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 158, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 2 */ { kind: 'assign', file, line: 140, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 3 */ { kind: 'if', file, line: 143, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 4 */ { kind: 'assign', file, line: 143, column: 40, text: 'targets := targets + { target }', field: 'targets' },
+  /* 5 */ { kind: 'if', file, line: 146, column: 8, text: 'done and target in targets and not isolates' },
+  /* 6 */ { kind: 'assign', file, line: 146, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 7 */ { kind: 'assign', file, line: 147, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 154, column: 5, text: 'isolates := true', field: 'isolates' },
+  /* 9 */ { kind: 'assert', file, line: 161, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 10 */ { kind: 'assert', file, line: 164, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
+  /* 11 */ { kind: 'assert', file, line: 166, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -436,13 +640,13 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:81)
+ * (spec/cluster/models/evidence.mu:132)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: 'f549b91e17bde11a0627fb307e0821ba101035a84f8e11fe845e2b38196f6e8e',
+  hash: 'db67bff5c34e20a69a56c1e8017441102c53e65af7cfcc62acbdab54493e3c61',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,
@@ -454,6 +658,7 @@ export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingStat
     FencingOverShape,
     FirstCibShape,
     RemoteStartedShape,
+    UnrecordedShape,
     RegularShape,
     FinishedShape,
     ReleasedShape,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '98b4d7ae2543258a1e2c34161f2a46bc4b5deb240f960c02693a76bc16640b7e',
+  hash: '53fb272bc34653f40b9ae61230e9d03eab1893fb553e5371f9c747e41f0f12e2',
   config: settings.fields,
   phases: [],
   state: rules.state,

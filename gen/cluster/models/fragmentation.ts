@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '5fc49396c22b646d829d91eea585d5f273d2d8a3018a7841ed74bb9137c63553',
+  hash: '2b9194451a66fd6b96e5cd17f227eaa2e4452326ac0a890d43902f7c7c8db8f5',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '1c69d6343d86c1e1639f1db8c7946964f2a66289ce0513cb3eb742b4419a39ff',
+  hash: 'e29ce8bf35e78ca2c027f84423c380790679fe42c433fb635d4dd8649590f7e9',
   config: settings.fields,
   phases: [],
   state: rules.state,

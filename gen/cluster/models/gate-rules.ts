@@ -554,7 +554,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'a85f300c631a859e1d0f898a58287260434b9225c40fec8e79109ad6a30d12cb',
+  hash: '74cda9626f7b78c25eb85880afaac0c06839637ba5e7326112495680ab2e0fe4',
   config: settings.fields,
   phases: [],
   state: rules.state,

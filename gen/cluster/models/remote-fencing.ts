@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '4f8ad200664ec4f692c2cb4ef802f3c1cd35652a11a9cee7d37c32a56c051d49',
+  hash: 'cb52e1ad405cb551cb44e44f4044f407cac07b1cbfc30696b98996f6716ce77b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'abb07626d6cb1bdf2803087c93b9c5a687745f9750bd4fc39b05bcfd063fe34d',
+  hash: 'c735f799957b50637a84626e4a57e73f776217b238986b3765182e4d7494ed94',
   config: settings.fields,
   phases: [],
   state: rules.state,

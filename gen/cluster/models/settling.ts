@@ -391,7 +391,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: 'defe207d41d2461b6f0365a6724157ff50b49a86e710b54b01561d5f276c85fb',
+  hash: '135b33b45f02a82ee1a033fa57154138c405f4a8425e9b77c0147d62cebb62b3',
   config: settings.fields,
   phases: [],
   state: rules.state,

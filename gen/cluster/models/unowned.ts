@@ -145,7 +145,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '4e9cb5b7811a69824a6107aa14339161e5168ca6e5e9de8de1cc138d7aeef583',
+  hash: '991265cd4be99a0da8c18a125f4cfb12eba2828d925ceb44ff6192888972f333',
   config: settings.fields,
   phases: [],
   state: rules.state,

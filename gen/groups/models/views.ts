@@ -176,7 +176,7 @@ export const Attendant: Machine<AttendantConfig, AttendantState, {
   kind: 'machine',
   name: 'Attendant',
   module: 'groups/models/views',
-  hash: 'bb02a6cca4e6dc315ef025ae4f8c21dd3f3b6c7a647b6a8e9d32ef3a11599e3f',
+  hash: '6ea65e642ab4b7c07f2fc6480e6aff289ce8580d344b0d4096891a0ad4a548a3',
   config: settings.fields,
   phases: [],
   state: rules.state,

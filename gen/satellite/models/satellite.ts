@@ -52,6 +52,7 @@ import {
   type Reached,
   ReachedShape,
 } from '../../satellite/satellite.ts'
+import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import {
   type Deliver,
   DeliverShape,
@@ -82,24 +83,24 @@ const { int, min, valueAt } = partialOps(file)
 
 /**
  * The content of a multicast: a message between parents, or a payload from a process on a parent.
- * (spec/satellite/models/satellite.mu:11)
+ * (spec/satellite/models/satellite.mu:12)
  */
 export type Load =
   | Rec & { readonly kind: 'Words'; readonly word: Word }
   | Rec & { readonly kind: 'Plain'; readonly payload: Payload }
 
-/** To the sequencer: a multicast on this ring. (spec/satellite/models/satellite.mu:13) */
+/** To the sequencer: a multicast on this ring. (spec/satellite/models/satellite.mu:14) */
 export type Carry = Rec & { readonly kind: 'Carry'; readonly ring: Ring; readonly load: Load }
 
-/** From the sequencer: a delivery. (spec/satellite/models/satellite.mu:15) */
+/** From the sequencer: a delivery. (spec/satellite/models/satellite.mu:16) */
 export type Ordered = Rec & { readonly kind: 'Ordered'; readonly load: Load; readonly from: NodeId }
 
-/** To the sequencer: the parent has restarted. (spec/satellite/models/satellite.mu:17) */
+/** To the sequencer: the parent has restarted. (spec/satellite/models/satellite.mu:18) */
 export type Rejoin = Rec & { readonly kind: 'Rejoin' }
 
 /**
  * From the sequencer: a new ring. `along` is the receiver's transitional configuration.
- * (spec/satellite/models/satellite.mu:19)
+ * (spec/satellite/models/satellite.mu:20)
  */
 export type Formed = Rec & {
   readonly kind: 'Formed'
@@ -110,23 +111,23 @@ export type Formed = Rec & {
 
 /**
  * A fault: one parent is partitioned from the others. It learns of this only when its next ring is installed.
- * (spec/satellite/models/satellite.mu:22)
+ * (spec/satellite/models/satellite.mu:23)
  */
 export type Part = Rec & { readonly kind: 'Part'; readonly alone: NodeId }
 
-/** A process on the node multicasts a `Note`. (spec/satellite/models/satellite.mu:24) */
+/** A process on the node multicasts a `Note`. (spec/satellite/models/satellite.mu:25) */
 export type Speak = Rec & { readonly kind: 'Speak' }
 
-/** The partitions merge into one ring. (spec/satellite/models/satellite.mu:26) */
+/** The partitions merge into one ring. (spec/satellite/models/satellite.mu:27) */
 export type Reunite = Rec & { readonly kind: 'Reunite' }
 
 /**
  * The last fragment of a message arrives, and only this node has the earlier fragments and delivers it.
- * (spec/satellite/models/satellite.mu:84)
+ * (spec/satellite/models/satellite.mu:85)
  */
 export type Straggle = Rec & { readonly kind: 'Straggle' }
 
-/** Identifies a note by its sender and number. (spec/satellite/models/satellite.mu:157) */
+/** Identifies a note by its sender and number. (spec/satellite/models/satellite.mu:158) */
 export type Remark = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
@@ -204,7 +205,7 @@ const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Remark$ = maker<Remark>('from', 'id')
 
-/** spec/satellite/models/satellite.mu:187 */
+/** spec/satellite/models/satellite.mu:190 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq ||
@@ -214,14 +215,14 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whether `next` directly follows `one` in the deliveries `all`, if both occur there. If `one` is `None`, `next` must be the first.
- * (spec/satellite/models/satellite.mu:232)
+ * (spec/satellite/models/satellite.mu:235)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/satellite/models/satellite.mu:244 */
+/** spec/satellite/models/satellite.mu:247 */
 export function sentBy(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
@@ -273,19 +274,19 @@ function reactOfOrder(name: string): Reaction<OrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:43 */
+/** spec/satellite/models/satellite.mu:44 */
 function onStart(x: OrderWork): void {
   const { config } = x
   form(x, config.all)
 }
 
-/** spec/satellite/models/satellite.mu:44 */
+/** spec/satellite/models/satellite.mu:45 */
 function onLost(x: OrderWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
   const others = without(
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '46:51'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '47:51'))).map(([n, r]) => n),
     ),
     setOf<NodeId>([peer]),
   )
@@ -295,7 +296,7 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:50 */
+/** spec/satellite/models/satellite.mu:51 */
 function onPart(x: OrderWork, { alone }: Part): void {
   const { state } = x
   if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is no other parent
@@ -303,7 +304,7 @@ function onPart(x: OrderWork, { alone }: Part): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/satellite/models/satellite.mu:56 */
+/** spec/satellite/models/satellite.mu:57 */
 function onReunite(x: OrderWork): void {
   const { state } = x
   // the parents are already on one ring
@@ -311,7 +312,7 @@ function onReunite(x: OrderWork): void {
   form(x, keysOf(state.rings))
 }
 
-/** spec/satellite/models/satellite.mu:61 */
+/** spec/satellite/models/satellite.mu:62 */
 function onRejoin(x: OrderWork, peer: NodeId): void {
   const { config, state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([peer])))
@@ -321,7 +322,7 @@ function onRejoin(x: OrderWork, peer: NodeId): void {
   form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/models/satellite.mu:77 */
+/** spec/satellite/models/satellite.mu:78 */
 function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   const { state } = x
   if (!x.asked(10, same(get(state.rings, peer), ring))) return x.refuse(10) // the sender is no longer on that ring
@@ -331,11 +332,11 @@ function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
   )
 }
 
-/** spec/satellite/models/satellite.mu:67 */
+/** spec/satellite/models/satellite.mu:68 */
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(0, int(state.highest + 1, '68:16'))
-  const ring = Ring$({ rep: min(view, '69:26'), seq: state.highest })
+  state.highest = x.wrote(0, int(state.highest + 1, '69:16'))
+  const ring = Ring$({ rep: min(view, '70:26'), seq: state.highest })
   for (const n of view.items) {
     const along = union(
       only(view, m => get(state.rings, n) !== null && same(get(state.rings, m), get(state.rings, n))),
@@ -360,17 +361,17 @@ const settingsOfOrder: Settings<OrderConfig> = {
 }
 
 const sitesOfOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 68, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 1 */ { kind: 'assign', file, line: 74, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 2 */ { kind: 'when', file, line: 45, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
-  /* 3 */ { kind: 'assign', file, line: 47, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 4 */ { kind: 'if', file, line: 48, column: 8, text: 'others != {}' },
-  /* 5 */ { kind: 'when', file, line: 51, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
-  /* 6 */ { kind: 'when', file, line: 57, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
-  /* 7 */ { kind: 'assign', file, line: 62, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 8 */ { kind: 'if', file, line: 63, column: 8, text: 'config.forgets' },
-  /* 9 */ { kind: 'assign', file, line: 63, column: 25, text: 'highest := 0', field: 'highest' },
-  /* 10 */ { kind: 'when', file, line: 78, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the sender is no longer on that ring' },
+  /* 0 */ { kind: 'assign', file, line: 69, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 1 */ { kind: 'assign', file, line: 75, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'when', file, line: 46, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
+  /* 3 */ { kind: 'assign', file, line: 48, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 4 */ { kind: 'if', file, line: 49, column: 8, text: 'others != {}' },
+  /* 5 */ { kind: 'when', file, line: 52, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
+  /* 6 */ { kind: 'when', file, line: 58, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
+  /* 7 */ { kind: 'assign', file, line: 63, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 8 */ { kind: 'if', file, line: 64, column: 8, text: 'config.forgets' },
+  /* 9 */ { kind: 'assign', file, line: 64, column: 25, text: 'highest := 0', field: 'highest' },
+  /* 10 */ { kind: 'when', file, line: 79, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the sender is no longer on that ring' },
 ]
 
 const rulesOfOrder: Rules<OrderConfig, OrderState> = {
@@ -383,7 +384,7 @@ const rulesOfOrder: Rules<OrderConfig, OrderState> = {
   draft: (before, write) => produce<OrderState, Open<OrderState>>(before, write),
 }
 
-/** The sequencer, which forms the rings and orders their messages. (spec/satellite/models/satellite.mu:29) */
+/** The sequencer, which forms the rings and orders their messages. (spec/satellite/models/satellite.mu:30) */
 export const Order: Machine<OrderConfig, OrderState, {
   hears: Lost | Part | Reunite,
   emits: never,
@@ -392,7 +393,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'satellite/models/satellite',
-  hash: '77909365789c0b3e1f55c4450276ad76c227d411829026c3efe31ab1efd6d70e',
+  hash: 'd0ef797f26651bcd5094d61f98af16c26a22b6fa41d5a65d9d14bd1518bc0638',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -459,7 +460,7 @@ function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:103 */
+/** spec/satellite/models/satellite.mu:104 */
 function onStartOfOrderPort(x: OrderPortWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
@@ -468,19 +469,19 @@ function onStartOfOrderPort(x: OrderPortWork): void {
   state.started = x.wrote(1, config.rejoins)
 }
 
-/** spec/satellite/models/satellite.mu:107 */
+/** spec/satellite/models/satellite.mu:108 */
 function onTell(x: OrderPortWork, { word: content }: Tell): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word: content }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:110 */
+/** spec/satellite/models/satellite.mu:111 */
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:111 */
+/** spec/satellite/models/satellite.mu:112 */
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
     const { word: content } = load
@@ -491,7 +492,7 @@ function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:117 */
+/** spec/satellite/models/satellite.mu:118 */
 function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   const { config, self, state } = x
   state.current = x.wrote(2, ring)
@@ -507,7 +508,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '128:17') - 1, '128:17'),
+    expected: int(int(2 * config.quorum, '129:17') - 1, '129:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   if (x.asked(4, has(config.stragglers, self))) {
@@ -515,7 +516,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:133 */
+/** spec/satellite/models/satellite.mu:134 */
 function onStraggle(x: OrderPortWork): void {
   const { self } = x
   x.emit(Straggling$({ kind: 'Straggling', now: true }))
@@ -541,11 +542,11 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
 }
 
 const sitesOfOrderPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 104, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 105, column: 5, text: 'started := config.rejoins', field: 'started' },
-  /* 2 */ { kind: 'assign', file, line: 118, column: 5, text: 'current := ring', field: 'current' },
-  /* 3 */ { kind: 'if', file, line: 121, column: 8, text: 'self in config.stragglers' },
-  /* 4 */ { kind: 'if', file, line: 131, column: 8, text: 'self in config.stragglers' },
+  /* 0 */ { kind: 'if', file, line: 105, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 106, column: 5, text: 'started := config.rejoins', field: 'started' },
+  /* 2 */ { kind: 'assign', file, line: 119, column: 5, text: 'current := ring', field: 'current' },
+  /* 3 */ { kind: 'if', file, line: 122, column: 8, text: 'self in config.stragglers' },
+  /* 4 */ { kind: 'if', file, line: 132, column: 8, text: 'self in config.stragglers' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
@@ -560,7 +561,7 @@ const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
 
 /**
  * A parent's interface to the sequencer. It emits the signals of Totem and votequorum.
- * (spec/satellite/models/satellite.mu:87)
+ * (spec/satellite/models/satellite.mu:88)
  */
 export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   hears: Tell | Multicast | Straggle,
@@ -570,7 +571,7 @@ export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   kind: 'machine',
   name: 'OrderPort',
   module: 'satellite/models/satellite',
-  hash: '976308205ea9263f3a9d2c466cd0e02facbb5d25c91b8c6ebb99f0a38a0e23e1',
+  hash: '48f96c1cb882a40f0335fd392d7f30345b7eeb1492b3a711bbca974399138b38',
   config: settingsOfOrderPort.fields,
   phases: [],
   state: rulesOfOrderPort.state,
@@ -622,10 +623,10 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:146 */
+/** spec/satellite/models/satellite.mu:147 */
 function onSpeak(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '147:13'))
+  state.said = x.wrote(0, int(state.said + 1, '148:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -636,7 +637,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 147, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 148, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -650,7 +651,7 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
 
 /**
  * A process that multicasts notes with increasing numbers, also across restarts.
- * (spec/satellite/models/satellite.mu:142)
+ * (spec/satellite/models/satellite.mu:143)
  */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
   hears: Speak,
@@ -660,7 +661,7 @@ export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerStat
   kind: 'machine',
   name: 'SatelliteTalker',
   module: 'satellite/models/satellite',
-  hash: 'c2eb271cb46eb36680113261872a6797d2e10715723e901e23c00b8d6a703d40',
+  hash: '4506b0aea22b4638dcc4e6211257bf12a88e2ee82bf1ccf1720649f609cc520b',
   config: settingsOfSatelliteTalker.fields,
   phases: [],
   state: rulesOfSatelliteTalker.state,
@@ -714,27 +715,34 @@ function reactOfBonds(name: string): Reaction<BondsWork> {
     .with('Attached', () => (x, { body, at }) => onAttached(x, body as Attached, at))
     .with('Reached', () => (x, { body, at }) => onReached(x, body as Reached, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:165 */
+/** spec/satellite/models/satellite.mu:166 */
 function onAttached(x: BondsWork, { parent, bond: epoch }: Attached, node: NodeId): void {
   const { state } = x
   x.assert(0, 'later', comesLater(get(state.bonds, node), epoch))
   state.bonds = x.wrote(1, put(state.bonds, node, epoch))
 }
 
-/** spec/satellite/models/satellite.mu:169 */
+/** spec/satellite/models/satellite.mu:170 */
 function onReached(x: BondsWork, { place: sequence }: Reached, node: NodeId): void {
   const { state } = x
   x.assert(2, 'onwards', comesLater(get(state.reached, node), sequence))
   state.reached = x.wrote(3, put(state.reached, node, sequence))
 }
 
-/** spec/satellite/models/satellite.mu:173 */
+/** spec/satellite/models/satellite.mu:174 */
 function onCrash(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
+}
+
+/** spec/satellite/models/satellite.mu:175 */
+function onUnrecorded(x: BondsWork, node: NodeId): void {
+  const { state } = x
+  state.reached = x.wrote(5, dropKeys(state.reached, setOf<NodeId>([node])))
 }
 
 const settingsOfBonds: Settings<BondsConfig> = {
@@ -744,11 +752,12 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 166, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
-  /* 1 */ { kind: 'assign', file, line: 167, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 170, column: 21, text: 'comesLater(get(reached, node), sequence)' },
-  /* 3 */ { kind: 'assign', file, line: 171, column: 5, text: 'reached[node] := sequence', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 173, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 167, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
+  /* 1 */ { kind: 'assign', file, line: 168, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 171, column: 21, text: 'comesLater(get(reached, node), sequence)' },
+  /* 3 */ { kind: 'assign', file, line: 172, column: 5, text: 'reached[node] := sequence', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 174, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 5 */ { kind: 'assign', file, line: 175, column: 27, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -763,19 +772,19 @@ const rulesOfBonds: Rules<BondsConfig, BondsState> = {
 
 /**
  * A satellite's epochs increase, also across restarts. Within one incarnation, so do the sequence numbers of its deliveries.
- * (spec/satellite/models/satellite.mu:160)
+ * (spec/satellite/models/satellite.mu:161)
  */
 export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
   name: 'Bonds',
   module: 'satellite/models/satellite',
-  hash: '6074ac153990265dc341ed9cee5d1d17ce4c4d9d4178e34c5fcd56f1f827881b',
+  hash: '01ceadf1c09fa2ef5cdbc12087faee60553deb99bd9d42e0e9e9e8be1fc3a7f3',
   config: settingsOfBonds.fields,
   phases: [],
   state: rulesOfBonds.state,
   timers: [],
   receives: [],
-  hears: [AttachedShape, ReachedShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  hears: [AttachedShape, ReachedShape, UnrecordedShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
   sends: [],
   emits: [],
   sites: sitesOfBonds,
@@ -819,10 +828,11 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .with('start', () => () => {})
     .with('QuorumForwarded', () => (x, { body, at }) => onQuorumForwarded(x, body as QuorumForwarded, at))
     .with('crash', () => (x, { at }) => onCrashOfForwarded(x, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecordedOfForwarded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:181 */
+/** spec/satellite/models/satellite.mu:183 */
 function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -833,10 +843,16 @@ function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node:
   )
 }
 
-/** spec/satellite/models/satellite.mu:184 */
+/** spec/satellite/models/satellite.mu:186 */
 function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
+}
+
+/** spec/satellite/models/satellite.mu:187 */
+function onUnrecordedOfForwarded(x: ForwardedWork, node: NodeId): void {
+  const { state } = x
+  state.quorate = x.wrote(2, dropKeys(state.quorate, setOf<NodeId>([node])))
 }
 
 const settingsOfForwarded: Settings<ForwardedConfig> = {
@@ -846,8 +862,9 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 182, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 184, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 184, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 186, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 2 */ { kind: 'assign', file, line: 187, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -861,19 +878,19 @@ const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
 
 /**
  * Records the quorum state that each quorate satellite reports to its clients.
- * (spec/satellite/models/satellite.mu:177)
+ * (spec/satellite/models/satellite.mu:179)
  */
 export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
   name: 'Forwarded',
   module: 'satellite/models/satellite',
-  hash: '758786fde948b3fdb69fe40827afe12de326caf17948292dc35c2903dad840f8',
+  hash: 'd60161d8ffcac7d360d8d9964f27a8ddd55a40ad66353bb9940b52fd284cccd4',
   config: settingsOfForwarded.fields,
   phases: [],
   state: rulesOfForwarded.state,
   timers: [],
   receives: [],
-  hears: [QuorumForwardedShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
+  hears: [QuorumForwardedShape, UnrecordedShape, { kind: 'record', name: 'crash', tag: true, fields: [] }],
   sends: [],
   emits: [],
   sites: sitesOfForwarded,
@@ -936,20 +953,20 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:206 */
+/** spec/satellite/models/satellite.mu:209 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:207 */
+/** spec/satellite/models/satellite.mu:210 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:211 */
+/** spec/satellite/models/satellite.mu:214 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
@@ -958,7 +975,7 @@ function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:216 */
+/** spec/satellite/models/satellite.mu:219 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, payload.kind === 'Note')) return x.refuse(6) // of process groups
@@ -987,18 +1004,18 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 206, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 208, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 209, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 212, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 214, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 214, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'when', file, line: 217, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
-  /* 7 */ { kind: 'assert', file, line: 220, column: 18, text: 'now not in toSet(mine)' },
-  /* 8 */ { kind: 'assert', file, line: 222, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 9 */ { kind: 'assert', file, line: 225, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 10 */ { kind: 'assign', file, line: 226, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 11 */ { kind: 'assign', file, line: 227, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 209, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 211, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 212, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 215, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 217, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 217, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'when', file, line: 220, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 223, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 225, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 228, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 229, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 230, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -1019,13 +1036,13 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
 
 /**
  * Checks the delivery of notes: at most once, in the sender's order, and without unreported gaps on satellites.
- * (spec/satellite/models/satellite.mu:196)
+ * (spec/satellite/models/satellite.mu:199)
  */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
   name: 'Beyond',
   module: 'satellite/models/satellite',
-  hash: '5c07518f79289af18f228b9faff3f48b3313cf63f1b3781a12d81345c42039fa',
+  hash: '0cc5e2d4ca3360a435278e5cf555c000eb3a2b69b44373779e710a8e9020c85c',
   config: settingsOfBeyond.fields,
   phases: [],
   state: rulesOfBeyond.state,
@@ -1074,7 +1091,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:241 */
+/** spec/satellite/models/satellite.mu:244 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -1086,7 +1103,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 241, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 244, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -1098,13 +1115,13 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
 
 /**
  * No satellite is notified of a gap. This holds as long as the parents' replay buffers are large enough.
- * (spec/satellite/models/satellite.mu:240)
+ * (spec/satellite/models/satellite.mu:243)
  */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',
   name: 'Whole',
   module: 'satellite/models/satellite',
-  hash: 'ad01394ae5eadb78d804c3690aac70f289633889bf4eb4b524e558393647484b',
+  hash: '20a35fcac587ff2612081ddb5a98d94cb5624e22662dbf3ef7fe30f8dffca8dc',
   config: settingsOfWhole.fields,
   phases: [],
   state: rulesOfWhole.state,

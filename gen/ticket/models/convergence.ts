@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'b2414745223e7842f9d5753673b5900d83bba4156c6d19b8fac307f700d88dee',
+  hash: 'bab70703ccef4da932f470c1b956c5e76a46133416e23aa02a664f1e1a7b71af',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'c879a220b96fe12ce7d7180cf871171494e67103b841b2fd8ee79e325c006572',
+  hash: 'c4a26bd0128fbf263fe8e87293c398e2a0ec5e051f3688e95665a0f340f1bafb',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: 'b5be3e17f0e92839adecb206574072cc127b7377ad7c9055508294bf8d13df2a',
+  hash: '4125168da30c48d79c6837725fd170cde174c776c714574211174a71db01af0a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'ticket/models/ticket',
-  hash: 'a1ee047c7cfb6b5e23956b5df1dab14d468feb9917275aa009275ea4c65a3c89',
+  hash: 'de2539c552993c29899403fddcd8edb4759e4ab3c2d16c164c289579ba522f5a',
   config: settings.fields,
   phases: [],
   state: rules.state,

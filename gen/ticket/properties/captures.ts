@@ -31,6 +31,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type DrainTicket, DrainTicketShape, type WriteTicket, WriteTicketShape } from '../../ticket/messages.ts'
+import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 
 /**
  * The invariant for a packet capture of booth: a ticket never has two owners. A site owns it from the moment at which a majority has
@@ -42,7 +43,7 @@ const { int, valueAt } = partialOps(file)
 
 /**
  * The first signal: the number of members that send in the capture, and the longest lease in it. A manual ticket has no lease.
- * (spec/ticket/properties/captures.mu:7)
+ * (spec/ticket/properties/captures.mu:8)
  */
 export type TicketWatched = Rec & {
   readonly kind: 'TicketWatched'
@@ -50,18 +51,18 @@ export type TicketWatched = Rec & {
   readonly lease: number | null
 }
 
-/** spec/ticket/properties/captures.mu:8 */
+/** spec/ticket/properties/captures.mu:9 */
 export type HeartbeatSent = Rec & { readonly kind: 'HeartbeatSent' }
 
-/** Emitted at the member that acknowledges. (spec/ticket/properties/captures.mu:10) */
+/** Emitted at the member that acknowledges. (spec/ticket/properties/captures.mu:11) */
 export type HeartbeatAcked = Rec & { readonly kind: 'HeartbeatAcked'; readonly owner: NodeId; readonly time: number }
 
-/** Emitted at a member that sends a revoke or announces a release. (spec/ticket/properties/captures.mu:12) */
+/** Emitted at a member that sends a revoke or announces a release. (spec/ticket/properties/captures.mu:13) */
 export type TicketGivenBack = Rec & { readonly kind: 'TicketGivenBack' }
 
 /**
  * From `muster conform`, ahead of the signals of a recorded step: its time, by the clock of its node.
- * (spec/ticket/properties/captures.mu:42)
+ * (spec/ticket/properties/captures.mu:43)
  */
 export type RecordedAt = Rec & { readonly kind: 'RecordedAt'; readonly time: number }
 
@@ -141,20 +142,20 @@ function reactOfTicketLaws(name: string): Reaction<TicketLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/captures.mu:23 */
+/** spec/ticket/properties/captures.mu:24 */
 function onTicketWatched(x: TicketLawsWork, { members: count, lease: longest }: TicketWatched, node: NodeId): void {
   const { state } = x
   state.members = x.wrote(0, count)
   state.lease = x.wrote(1, longest)
 }
 
-/** spec/ticket/properties/captures.mu:27 */
+/** spec/ticket/properties/captures.mu:28 */
 function onHeartbeatSent(x: TicketLawsWork, node: NodeId): void {
   const { state } = x
   state.acked = x.wrote(2, put(state.acked, node, setOf<NodeId>([node])))
 }
 
-/** spec/ticket/properties/captures.mu:28 */
+/** spec/ticket/properties/captures.mu:29 */
 function onHeartbeatAcked(x: TicketLawsWork, { owner, time }: HeartbeatAcked, node: NodeId): void {
   const { state } = x
   state.acked = x.wrote(
@@ -162,16 +163,16 @@ function onHeartbeatAcked(x: TicketLawsWork, { owner, time }: HeartbeatAcked, no
     put(state.acked, owner, union(get(state.acked, owner) ?? setOf<NodeId>([owner]), setOf<NodeId>([node]))),
   )
   // no majority yet
-  if (!x.asked(4, 2 * size(valueAt(state.acked, owner, '30:19')) > state.members)) return x.refuse(4)
+  if (!x.asked(4, 2 * size(valueAt(state.acked, owner, '31:19')) > state.members)) return x.refuse(4)
   state.owners = x.wrote(5, keepPairs(state.owners, (n, until) => n === owner || until === null || (until ?? 0) > time))
   x.assert(6, 'oneOwner', subset(keysOf(state.owners), setOf<NodeId>([owner])))
   state.owners = x.wrote(
     7,
-    put(state.owners, owner, given(state.lease, it => it === null ? null : int(time + it, '35:26'))),
+    put(state.owners, owner, given(state.lease, it => it === null ? null : int(time + it, '36:26'))),
   )
 }
 
-/** spec/ticket/properties/captures.mu:38 */
+/** spec/ticket/properties/captures.mu:39 */
 function onTicketGivenBack(x: TicketLawsWork, node: NodeId): void {
   const { state } = x
   state.owners = x.wrote(8, dropKeys(state.owners, setOf<NodeId>([node])))
@@ -184,15 +185,15 @@ const settingsOfTicketLaws: Settings<TicketLawsConfig> = {
 }
 
 const sitesOfTicketLaws: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 24, column: 5, text: 'members := count', field: 'members' },
-  /* 1 */ { kind: 'assign', file, line: 25, column: 5, text: 'lease := longest', field: 'lease' },
-  /* 2 */ { kind: 'assign', file, line: 27, column: 30, text: 'acked[node] := { node }', field: 'acked' },
-  /* 3 */ { kind: 'assign', file, line: 29, column: 5, text: 'acked[owner] := (get(acked, owner) ?? { owner }) + { node }', field: 'acked' },
-  /* 4 */ { kind: 'when', file, line: 30, column: 10, text: '2 * size(acked[owner]) > members', reason: 'no majority yet' },
-  /* 5 */ { kind: 'assign', file, line: 31, column: 5, text: 'owners := { n: until for n, until in owners where n == owner or until == None or until ?? 0s > time }', field: 'owners' },
-  /* 6 */ { kind: 'assert', file, line: 32, column: 22, text: 'keys(owners) subset { owner }' },
-  /* 7 */ { kind: 'assign', file, line: 33, column: 5, text: 'owners[owner] := match lease { None => None Some(long) => Some(time + long) }', field: 'owners' },
-  /* 8 */ { kind: 'assign', file, line: 38, column: 32, text: 'owners := owners - { node }', field: 'owners' },
+  /* 0 */ { kind: 'assign', file, line: 25, column: 5, text: 'members := count', field: 'members' },
+  /* 1 */ { kind: 'assign', file, line: 26, column: 5, text: 'lease := longest', field: 'lease' },
+  /* 2 */ { kind: 'assign', file, line: 28, column: 30, text: 'acked[node] := { node }', field: 'acked' },
+  /* 3 */ { kind: 'assign', file, line: 30, column: 5, text: 'acked[owner] := (get(acked, owner) ?? { owner }) + { node }', field: 'acked' },
+  /* 4 */ { kind: 'when', file, line: 31, column: 10, text: '2 * size(acked[owner]) > members', reason: 'no majority yet' },
+  /* 5 */ { kind: 'assign', file, line: 32, column: 5, text: 'owners := { n: until for n, until in owners where n == owner or until == None or until ?? 0s > time }', field: 'owners' },
+  /* 6 */ { kind: 'assert', file, line: 33, column: 22, text: 'keys(owners) subset { owner }' },
+  /* 7 */ { kind: 'assign', file, line: 34, column: 5, text: 'owners[owner] := match lease { None => None Some(long) => Some(time + long) }', field: 'owners' },
+  /* 8 */ { kind: 'assign', file, line: 39, column: 32, text: 'owners := owners - { node }', field: 'owners' },
 ]
 
 const rulesOfTicketLaws: Rules<TicketLawsConfig, TicketLawsState> = {
@@ -215,12 +216,12 @@ const rulesOfTicketLaws: Rules<TicketLawsConfig, TicketLawsState> = {
   draft: (before, write) => produce<TicketLawsState, Open<TicketLawsState>>(before, write),
 }
 
-/** spec/ticket/properties/captures.mu:14 */
+/** spec/ticket/properties/captures.mu:15 */
 export const TicketLaws: Machine<TicketLawsConfig, TicketLawsState> = {
   kind: 'monitor',
   name: 'TicketLaws',
   module: 'ticket/properties/captures',
-  hash: '3f63717890628bc0332a341ef9dbabfa70e504867fea326d4805f55e79d1c24d',
+  hash: '4deff4d2f0b403fa698c3bfd766e33d770339e47929f602c6e0fd63a64f7389d',
   config: settingsOfTicketLaws.fields,
   phases: [],
   state: rulesOfTicketLaws.state,
@@ -274,28 +275,35 @@ function reactOfGrantsApart(name: string): Reaction<GrantsApartWork> {
     .with('RecordedAt', () => (x, { body, at }) => onRecordedAt(x, body as RecordedAt, at))
     .with('DrainTicket', () => (x, { body, at }) => onDrainTicket(x, body as DrainTicket, at))
     .with('WriteTicket', () => (x, { body, at }) => onWriteTicket(x, body as WriteTicket, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/properties/captures.mu:51 */
+/** spec/ticket/properties/captures.mu:52 */
 function onRecordedAt(x: GrantsApartWork, { time }: RecordedAt, node: NodeId): void {
   const { state } = x
   state.now = x.wrote(0, time)
 }
 
-/** spec/ticket/properties/captures.mu:52 */
+/** spec/ticket/properties/captures.mu:53 */
 function onDrainTicket(x: GrantsApartWork, { validFor }: DrainTicket, node: NodeId): void {
   const { state } = x
-  state.until = x.wrote(1, put(state.until, node, int(state.now + validFor, '52:53')))
+  state.until = x.wrote(1, put(state.until, node, int(state.now + validFor, '53:53')))
 }
 
-/** spec/ticket/properties/captures.mu:53 */
+/** spec/ticket/properties/captures.mu:54 */
 function onWriteTicket(x: GrantsApartWork, { granted, validFor }: WriteTicket, node: NodeId): void {
   const { state } = x
   state.until = x.wrote(2, dropKeys(state.until, setOf<NodeId>([node])))
   if (!x.asked(3, granted)) return x.refuse(3) // the ticket is revoked at that site
   x.assert(4, 'oneOwner', state.until.values.every(end => end <= state.now))
-  state.until = x.wrote(5, put(state.until, node, int(state.now + validFor, '57:20')))
+  state.until = x.wrote(5, put(state.until, node, int(state.now + validFor, '58:20')))
+}
+
+/** spec/ticket/properties/captures.mu:60 */
+function onUnrecorded(x: GrantsApartWork, node: NodeId): void {
+  const { state } = x
+  state.until = x.wrote(6, dropKeys(state.until, setOf<NodeId>([node])))
 }
 
 const settingsOfGrantsApart: Settings<GrantsApartConfig> = {
@@ -305,12 +313,13 @@ const settingsOfGrantsApart: Settings<GrantsApartConfig> = {
 }
 
 const sitesOfGrantsApart: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 51, column: 33, text: 'now := time', field: 'now' },
-  /* 1 */ { kind: 'assign', file, line: 52, column: 38, text: 'until[node] := now + validFor', field: 'until' },
-  /* 2 */ { kind: 'assign', file, line: 54, column: 5, text: 'until := until - { node }', field: 'until' },
-  /* 3 */ { kind: 'when', file, line: 55, column: 10, text: 'granted', reason: 'the ticket is revoked at that site' },
-  /* 4 */ { kind: 'assert', file, line: 56, column: 22, text: 'forall _, end in until: end <= now' },
-  /* 5 */ { kind: 'assign', file, line: 57, column: 5, text: 'until[node] := now + validFor', field: 'until' },
+  /* 0 */ { kind: 'assign', file, line: 52, column: 33, text: 'now := time', field: 'now' },
+  /* 1 */ { kind: 'assign', file, line: 53, column: 38, text: 'until[node] := now + validFor', field: 'until' },
+  /* 2 */ { kind: 'assign', file, line: 55, column: 5, text: 'until := until - { node }', field: 'until' },
+  /* 3 */ { kind: 'when', file, line: 56, column: 10, text: 'granted', reason: 'the ticket is revoked at that site' },
+  /* 4 */ { kind: 'assert', file, line: 57, column: 22, text: 'forall _, end in until: end <= now' },
+  /* 5 */ { kind: 'assign', file, line: 58, column: 5, text: 'until[node] := now + validFor', field: 'until' },
+  /* 6 */ { kind: 'assign', file, line: 60, column: 27, text: 'until := until - { node }', field: 'until' },
 ]
 
 const rulesOfGrantsApart: Rules<GrantsApartConfig, GrantsApartState> = {
@@ -325,19 +334,19 @@ const rulesOfGrantsApart: Rules<GrantsApartConfig, GrantsApartState> = {
 
 /**
  * For the traces of members. A site has the ticket until its member revokes it or the lease that it wrote ends, whether the member
- * runs, is paused or has died. (spec/ticket/properties/captures.mu:46)
+ * runs, is paused or has died. (spec/ticket/properties/captures.mu:47)
  */
 export const GrantsApart: Machine<GrantsApartConfig, GrantsApartState> = {
   kind: 'monitor',
   name: 'GrantsApart',
   module: 'ticket/properties/captures',
-  hash: 'ade021a31216b31651365b672eaf290c96526ebeea707c22949e09e93d4bd52c',
+  hash: 'bb9caef8d22c8a63df6d2709f3345a2ed8eff6dcd1cf71f1dcba5c04f7b461cc',
   config: settingsOfGrantsApart.fields,
   phases: [],
   state: rulesOfGrantsApart.state,
   timers: [],
   receives: [],
-  hears: [RecordedAtShape, DrainTicketShape, WriteTicketShape],
+  hears: [RecordedAtShape, DrainTicketShape, WriteTicketShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfGrantsApart,

@@ -96,7 +96,7 @@ export const Flooder: Machine<FlooderConfig, FlooderState, { hears: Flood, emits
   kind: 'machine',
   name: 'Flooder',
   module: 'totem/models/evs-renewal',
-  hash: '19efa3a00124fdbd01530d200ea26351e76d241822b3a385374315539bc6f83f',
+  hash: '195a63427380b4e1bd9cd9e3caf16c6e426236a8987b8d71257a737fd93ceb87',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -18,6 +18,7 @@ import type { RecordShape } from '../../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type GatherEntered, GatherEnteredShape } from '../../totem/evs/messages.ts'
+import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
 import { type Installed, InstalledShape, type Ring, RingShape } from '../../totem/types.ts'
 
 /** The membership protocol over a network that loses, delays and cuts. */
@@ -26,7 +27,7 @@ const file = 'spec/totem/models/evs.mu'
 
 /**
  * From `muster conform`: the node starts without its persistent state, or with an older copy of it.
- * (spec/totem/models/evs.mu:8)
+ * (spec/totem/models/evs.mu:9)
  */
 export type StateLost = Rec & { readonly kind: 'StateLost' }
 
@@ -68,10 +69,11 @@ function reactOfRingIds(name: string): Reaction<RingIdsWork> {
     .with('start', () => () => {})
     .with('Installed', () => (x, { body, at }) => onInstalled(x, body as Installed, at))
     .with('StateLost', () => (x, { at }) => onStateLost(x, at))
+    .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs.mu:16 */
+/** spec/totem/models/evs.mu:17 */
 function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   x.assert(0, 'sameMembers', same(get(state.members, ring) ?? installed, installed))
@@ -80,11 +82,16 @@ function onInstalled(x: RingIdsWork, { ring, members: installed }: Installed, no
   state.last = x.wrote(3, put(state.last, node, ring.seq))
 }
 
-/** Both properties depend on the stored ring sequence number. (spec/totem/models/evs.mu:23) */
+/** Both properties depend on the stored ring sequence number. (spec/totem/models/evs.mu:24) */
 function onStateLost(x: RingIdsWork, node: NodeId): void {
   const { state } = x
   state.last = x.wrote(4, dropKeys(state.last, setOf<NodeId>([node])))
   state.members = x.wrote(5, keepPairs(state.members, (ring, nodes) => ring.rep !== node))
+}
+
+/** spec/totem/models/evs.mu:28 */
+function onUnrecorded(x: RingIdsWork, node: NodeId): void {
+  x.ignore('both properties hold of any selection of rings')
 }
 
 const settingsOfRingIds: Settings<RingIdsConfig> = {
@@ -94,12 +101,12 @@ const settingsOfRingIds: Settings<RingIdsConfig> = {
 }
 
 const sitesOfRingIds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 17, column: 25, text: 'get(members, ring) ?? installed == installed' },
-  /* 1 */ { kind: 'assert', file, line: 18, column: 19, text: 'get(last, node) ?? 0 < ring.seq' },
-  /* 2 */ { kind: 'assign', file, line: 19, column: 5, text: 'members[ring] := installed', field: 'members' },
-  /* 3 */ { kind: 'assign', file, line: 20, column: 5, text: 'last[node] := ring.seq', field: 'last' },
-  /* 4 */ { kind: 'assign', file, line: 24, column: 5, text: 'last := last - { node }', field: 'last' },
-  /* 5 */ { kind: 'assign', file, line: 25, column: 5, text: 'members := { ring: nodes for ring, nodes in members where ring.rep != node }', field: 'members' },
+  /* 0 */ { kind: 'assert', file, line: 18, column: 25, text: 'get(members, ring) ?? installed == installed' },
+  /* 1 */ { kind: 'assert', file, line: 19, column: 19, text: 'get(last, node) ?? 0 < ring.seq' },
+  /* 2 */ { kind: 'assign', file, line: 20, column: 5, text: 'members[ring] := installed', field: 'members' },
+  /* 3 */ { kind: 'assign', file, line: 21, column: 5, text: 'last[node] := ring.seq', field: 'last' },
+  /* 4 */ { kind: 'assign', file, line: 25, column: 5, text: 'last := last - { node }', field: 'last' },
+  /* 5 */ { kind: 'assign', file, line: 26, column: 5, text: 'members := { ring: nodes for ring, nodes in members where ring.rep != node }', field: 'members' },
 ]
 
 const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
@@ -118,19 +125,19 @@ const rulesOfRingIds: Rules<RingIdsConfig, RingIdsState> = {
 
 /**
  * A ring id is created once and has one set of members. A node's ring sequence numbers rise, even across crashes.
- * (spec/totem/models/evs.mu:11)
+ * (spec/totem/models/evs.mu:12)
  */
 export const RingIds: Machine<RingIdsConfig, RingIdsState> = {
   kind: 'monitor',
   name: 'RingIds',
   module: 'totem/models/evs',
-  hash: 'd8101a5e73fe9ff0ffcfd3405619684888e0c21d7218e2765abf0349412d0caa',
+  hash: '63219ccd7573048f8a5be31f3adb29c3d21c1e94b0b96c995529d65ccb1172ba',
   config: settingsOfRingIds.fields,
   phases: [],
   state: rulesOfRingIds.state,
   timers: [],
   receives: [],
-  hears: [InstalledShape, StateLostShape],
+  hears: [InstalledShape, StateLostShape, UnrecordedShape],
   sends: [],
   emits: [],
   sites: sitesOfRingIds,
@@ -184,14 +191,14 @@ function reactOfKept(name: string): Reaction<KeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs.mu:93 */
+/** spec/totem/models/evs.mu:95 */
 function onInstalledOfKept(x: KeptWork, { ring, members: installed }: Installed, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(2, put(state.rings, node, ring))
   state.members = x.wrote(3, put(state.members, node, installed))
 }
 
-/** spec/totem/models/evs.mu:97 */
+/** spec/totem/models/evs.mu:99 */
 function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): void {
   const { state } = x
   state.all = x.wrote(4, union(state.all, setOf<NodeId>([node])))
@@ -207,12 +214,12 @@ function onGatherEntered(x: KeptWork, { cause }: GatherEntered, node: NodeId): v
   forget(x, node)
 }
 
-/** spec/totem/models/evs.mu:103 */
+/** spec/totem/models/evs.mu:105 */
 function onCrash(x: KeptWork, node: NodeId): void {
   forget(x, node)
 }
 
-/** spec/totem/models/evs.mu:104 */
+/** spec/totem/models/evs.mu:106 */
 function forget(x: KeptWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -226,12 +233,12 @@ const settingsOfKept: Settings<KeptConfig> = {
 }
 
 const sitesOfKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 105, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 106, column: 5, text: 'members := members - { node }', field: 'members' },
-  /* 2 */ { kind: 'assign', file, line: 94, column: 5, text: 'rings[node] := ring', field: 'rings' },
-  /* 3 */ { kind: 'assign', file, line: 95, column: 5, text: 'members[node] := installed', field: 'members' },
-  /* 4 */ { kind: 'assign', file, line: 98, column: 5, text: 'all := all + { node }', field: 'all' },
-  /* 5 */ { kind: 'assert', file, line: 100, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
+  /* 0 */ { kind: 'assign', file, line: 107, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'members := members - { node }', field: 'members' },
+  /* 2 */ { kind: 'assign', file, line: 96, column: 5, text: 'rings[node] := ring', field: 'rings' },
+  /* 3 */ { kind: 'assign', file, line: 97, column: 5, text: 'members[node] := installed', field: 'members' },
+  /* 4 */ { kind: 'assign', file, line: 100, column: 5, text: 'all := all + { node }', field: 'all' },
+  /* 5 */ { kind: 'assert', file, line: 102, column: 18, text: 'not (joined and forall n in all: get(members, n) == Some(all) and get(rings, n) == get(rings, node))' },
 ]
 
 const rulesOfKept: Rules<KeptConfig, KeptState> = {
@@ -251,13 +258,13 @@ const rulesOfKept: Rules<KeptConfig, KeptState> = {
 
 /**
  * Once all nodes have installed the same ring, no join makes one leave it, since any such join is stale.
- * (spec/totem/models/evs.mu:87)
+ * (spec/totem/models/evs.mu:89)
  */
 export const Kept: Machine<KeptConfig, KeptState> = {
   kind: 'monitor',
   name: 'Kept',
   module: 'totem/models/evs',
-  hash: '5f312f722d21c66dc00f2db72e590ad394d283dcd0f4c328aee8f66aeb535a92',
+  hash: 'fd22710c9654a2eba65ea588d2fefdd9e7d21d431875f927da03135bd1236f08',
   config: settingsOfKept.fields,
   phases: [],
   state: rulesOfKept.state,

@@ -160,7 +160,7 @@ export const Correspondent: Machine<CorrespondentConfig, CorrespondentState, {
   kind: 'machine',
   name: 'Correspondent',
   module: 'totem/models/fragments',
-  hash: '1a6c91bda22c8b1509f9289abdb8492fc2f3c3dc3ba16aaca0e3829edd55a7ea',
+  hash: '014987d88d062e15ac60c0994033705425eff4ac423c0b29c332a00d08446171',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,12 +1,14 @@
 /// Checks the guarantees of `cluster/properties` on recorded traces. A trace does not show the machines' real state, so these monitors
 /// infer it from the agents' results.
 
+use totem/recording: Unrecorded
 use totem/types: Regular
 use cluster/properties: Activity, Role, activated, deactivated, withinLimit
 use policy/unpack/resources: promotedMax
 use policy/state: SchedulerState, topOf
 use cluster/controller: ReadyToExit
-use cluster/messages: Announced, Finished, FirstCib, ApplyRequest, Planned
+use cluster/messages: Announced, Finished, FirstCib, ApplyRequest, Planned, Replica
+use cluster/outcomes: NodeHistory, lastAction
 use cluster/fencer: CallFenceAgent, FencingOver
 use cluster/remote-executor: RemoteStarted
 
@@ -28,6 +30,9 @@ fn limitsIn(work: SchedulerState): map<Role, int> {
   return limits
 }
 
+signal ResumedController(own: NodeHistory, replica: Replica)
+signal ResumedRemoteExecutor
+
 /// A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
 monitor RecordedActivity {
   state {
@@ -36,13 +41,27 @@ monitor RecordedActivity {
     /// The most recent limits of any member. They apply to satellites, which compute no transition.
     latest: map<Role, int> = {}
     fences: bool = true
+    /// The nodes that have crashed before any plan showed whether the cluster fences.
+    crashed: set<Node> = {}
+    /// The nodes whose results are known only as far as a recorded member delivers them.
+    unrecorded: set<Node> = {}
   }
   routine clear(node: Node) { active := deactivated(active, keys(active), node) }
+  routine clearAll(nodes: set<Node>) {
+    for node in nodes { clear(node) }
+  }
+  /// The node may know of stops and fencings that no recorded member has delivered.
+  routine recordedAgain(node: Node) {
+    clearAll(unrecorded)
+    unrecorded := unrecorded - { node }
+  }
 
   on Planned(transition) at node {
     limits[node] := limitsIn(transition.work)
     latest := limits[node]
     fences := transition.work.options.startupFencing
+    if not fences { clearAll(crashed) }
+    crashed := {}
   }
   on Finished(job, ending) at node {
     when ending.status == 0 and job.task != "notify" else "the result shows nothing about the resource's state"
@@ -62,10 +81,18 @@ monitor RecordedActivity {
   on FencingOver(node: target, action, done) at node {
     if done and action != "on" { clear(target) }
   }
-  /// The fencer's own trace may be missing.
-  on Announced(msg) at node {
-    when msg is Fenced(target, done, _) and done else "the input does not report a fenced node"
-    clear(target)
+  on Announced(msg, from) at node {
+    match msg {
+      // The fencer's own trace may be missing.
+      Fenced(target, done, _) where done => clear(target)
+      OperationResult(job, _) where from in unrecorded => forget(from, job.name)
+      RelayedReport(satellite, _, _) where satellite in unrecorded => clear(satellite)
+      StateReport(_, _) where from in unrecorded => clearAll(unrecorded)
+      _ => ignore "the message ends no activity"
+    }
+  }
+  routine forget(node: Node, resource: text) {
+    active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)
   }
   on ApplyRequest(order) at node {
     when order is ConfirmFenced(target) else "the input does not report a fenced node"
@@ -74,6 +101,30 @@ monitor RecordedActivity {
   /// Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
   on crash at node {
     if not fences { clear(node) }
+    if limits == {} { crashed := crashed + { node } }
+  }
+  on Unrecorded at node {
+    unrecorded := unrecorded + { node }
+    limits := limits - { node }
+  }
+  on FirstCib at node {
+    if node in unrecorded { recordedAgain(node) }
+  }
+  on RemoteStarted at node {
+    if node in unrecorded { recordedAgain(node) }
+  }
+  on ResumedRemoteExecutor at node { recordedAgain(node) }
+  on ResumedController(own, replica) at node {
+    recordedAgain(node)
+    latest := {}
+    when replica.cluster.cib.quorate else "the node may have been fenced by isolation"
+    for h in own.histories {
+      if lastAction(h.entries) is Some(last)
+        and last.task in { "start", "promote", "demote", "monitor" }
+        and forall o in h.entries: o.status == 0 and o.code in { 0, 8 } and not o.isLastFailure {
+        active := activated(active, Role(resource: h.name, promoted: last.task == "promote" or last.code == 8), node)
+      }
+    }
   }
 }
 
@@ -97,6 +148,11 @@ monitor RecordedFencing {
   }
   on FirstCib at node { started(node) }
   on RemoteStarted at node { started(node) }
+  /// It may have restarted. Only the next plan shows how the cluster fences.
+  on Unrecorded at node {
+    started(node)
+    isolates := true
+  }
   routine started(node: Node) {
     targets := targets - { node }
     survivors := survivors - { node }

@@ -1,6 +1,7 @@
 /// Models of satellites and their parents. A sequencer node (`Order`) replaces the ring below the parents. Like extended virtual
 /// synchrony, it delivers messages in one total order to the members of each ring.
 
+use totem/recording: Unrecorded
 use totem/types: Ring, Payload, SyncDone, Multicast, Deliver, Straggling, Transitional, Regular
 use votequorum/messages: QuorumChanged, RingQuorum
 use satellite/satellite: Satellite, SequenceNumber, Lost, Attached, Reached, Missed, QuorumForwarded
@@ -171,6 +172,7 @@ monitor Bonds {
     reached[node] := sequence
   }
   on crash at node { reached := reached - { node } }
+  on Unrecorded at node { reached := reached - { node } }
 }
 
 /// Records the quorum state that each quorate satellite reports to its clients.
@@ -182,6 +184,7 @@ monitor Forwarded {
     quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }
   }
   on crash at node { quorate := quorate - { node } }
+  on Unrecorded at node { quorate := quorate - { node } }
 }
 
 fn comesLater(old: SequenceNumber?, new: SequenceNumber): bool = match old {

@@ -1,6 +1,7 @@
 /// The invariant for a packet capture of booth: a ticket never has two owners. A site owns it from the moment at which a majority has
 /// acknowledged its heartbeat, for a whole lease or until it gives the ticket up. Times are those of the capture.
 
+use totem/recording: Unrecorded
 use ticket/messages: WriteTicket, DrainTicket
 
 /// The first signal: the number of members that send in the capture, and the longest lease in it. A manual ticket has no lease.
@@ -56,4 +57,5 @@ monitor GrantsApart {
     assert oneOwner: forall _, end in until: end <= now
     until[node] := now + validFor
   }
+  on Unrecorded at node { until := until - { node } }
 }

@@ -1,5 +1,6 @@
 /// The membership protocol over a network that loses, delays and cuts.
 
+use totem/recording: Unrecorded
 use totem/types: Ring, Installed
 use totem/evs/messages: GatherEntered
 use totem/models/ring-rules: RingRules
@@ -24,6 +25,7 @@ monitor RingIds {
     last := last - { node }
     members := { ring: nodes for ring, nodes in members where ring.rep != node }
   }
+  on Unrecorded at node { ignore "both properties hold of any selection of rings" }
 }
 
 model Evs2 of RingRules {

@@ -8,8 +8,14 @@ function daemon(verb: Verb): Verb {
   return verb
     .option('--state <folder>', 'folder for persistent state and the control socket')
     .option('--control <path>', 'path of the control socket (default: in the state folder)')
-    .option('--trace <file>', 'record a trace')
+    .option('--trace <file>', 'also record a full trace, with the results of each step')
     .option('--trace-limit <size>', 'keep about this much of the trace, such as 200M, in FILE and FILE.1', size)
+    .addOption(
+      new Option('--record <size|off>', 'the limit on the trace store in the state folder')
+        .env('MUSTER_RECORD')
+        .default(size('256M'), '256M')
+        .argParser(text => (text === 'off' ? 0 : size(text))),
+    )
     .option('--seed <n>', 'seed for randomised timeouts', wholeNumber)
     .option('--json', 'log JSON lines')
     .hook('preAction', () => {

@@ -1,3 +1,4 @@
+import { moment } from './moment.ts'
 import { json, repeated, setExitCode, spec, Verb } from './verb.ts'
 
 export const conform: Verb = new Verb(
@@ -15,8 +16,10 @@ export const conform: Verb = new Verb(
   .option('--authkey <file>', 'key that decrypts knet traffic; may be repeated', repeated)
   .option('--explain', 'reproduce the packets step by step with the Totem spec')
   .optionsGroup('For traces:')
+  .option('--since <time>', 'check from this time or age on, such as 12h or "2027-01-05 23:10"', moment)
+  .option('--until <time>', 'check up to this time or age', moment)
   .option('--model <name>', 'check the properties of this model')
-  .option('--mixed', 'nodes may have run corosync whenever their traces show them down')
+  .option('--mixed', 'nodes may have run corosync between a stop and their next start')
   .option('--app <file>', "module that implements the spec's extern functions, as for run")
   .option('--map <file>', "mapping from the names in a program's plain traces to those of the spec")
   .option('--schema', 'print the JSON Schema of trace files')

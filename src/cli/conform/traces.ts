@@ -1,12 +1,12 @@
 import pc from 'picocolors'
-import { conform } from '../../../conformance/checker/traces/conform.ts'
+import { conform, type Selection } from '../../../conformance/checker/traces/conform.ts'
 import type { Judgement } from '../../../conformance/checker/traces/judgement.ts'
 import { lawsOf } from '../../../conformance/checker/traces/laws.ts'
 import { hasUserMachine } from '../../../conformance/checker/traces/own.ts'
 import { conformPlain } from '../../../conformance/checker/traces/plain/conform.ts'
-import { headerOf } from '../../../conformance/checker/traces/plain/lines.ts'
 import { type Mapping, parseMapping } from '../../../conformance/checker/traces/plain/mapping.ts'
-import { recordedBy } from '../../../conformance/checker/traces/recorded-by.ts'
+import { conformAcrossReleases } from '../../../conformance/checker/traces/releases.ts'
+import { chainsOf, firstHeaderOf } from '../../../conformance/checker/traces/segments.ts'
 import { isPlainTrace, isRecordedTrace } from '../../formats/input/detect.ts'
 import { bytesOf } from '../../formats/input/files.ts'
 import { printDiagnostics } from '../../lang/print-diagnostic.ts'
@@ -28,7 +28,7 @@ import type { Header } from '../../trace/format.ts'
 import { readTrace } from '../../trace/read.ts'
 import { importApp } from '../shared/load-app.ts'
 
-export interface TraceOptions {
+export interface TraceOptions extends Selection {
   readonly model?: string | undefined
   /** A folder of specs to use instead of the project's or the shipped ones. */
   readonly spec?: string | undefined
@@ -36,7 +36,7 @@ export interface TraceOptions {
   readonly map?: string | undefined
   /** A module that exports `externs`. */
   readonly app?: string | undefined
-  /** Nodes ran corosync before or after their traces. */
+  /** Nodes ran corosync between a stop and their next start. */
   readonly mixed?: boolean
 }
 
@@ -47,7 +47,7 @@ export async function checkTraceFiles(
 ): Promise<Judgement | string> {
   const mapping = options.map === undefined ? undefined : mappingIn(options.map)
   if (typeof mapping === 'string') return `muster: ${mapping}\n`
-  const headers = files.flatMap(file => headerOf(file) ?? [])
+  const headers = chainsOf(files, options).flatMap(chain => firstHeaderOf(chain) ?? [])
   const unmarked = headers.length === 0 && projectRoot() !== undefined && !files.some(isRecordedTrace)
   const plain = mapping !== undefined || unmarked || files.some(isPlainTrace)
   const own = plain || (await ranOwnModel(headers))
@@ -59,9 +59,13 @@ export async function checkTraceFiles(
   // In a project, a trace of an earlier version of the spec is checked against the current version.
   const edited = own && spec === undefined ? editedSince(files, program) : []
   if (!plain && edited.length === 0) {
-    const laws = await lawsOf(spec === undefined ? await recordedBy(files, program) : program, model)
-    return unlessExtern(conform(files, { ...laws, mixed }))
+    const laws = { ...(await lawsOf(program, model)), mixed }
+    return unlessExtern(
+      spec === undefined ? await conformAcrossReleases(files, laws, options) : conform(files, laws, options),
+    )
   }
+  if (options.since !== undefined || options.until !== undefined)
+    return 'muster: --since and --until do not apply to plain traces, or to those of an edited spec\n'
   const judgement = conformPlain(files, { program, machineOf: await linkMachines(program), mapping, model })
   const notes = edited.map(
     name => `the recorded version of ${name}: the spec has changed, and the current version is used`,

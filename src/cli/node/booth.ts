@@ -86,6 +86,7 @@ export async function run(options: NodeOptions): Promise<number> {
       isSite: role === 'site',
       ...(cib && { cib }),
       handler: handlerRunner({ commands, address: own.ip, name, file }),
+      storeLimit: options.record || undefined,
       ...(options.trace !== undefined && { trace: options.trace, traceLimit: options.traceLimit }),
     })
     if (tls) process.on('SIGHUP', () => void member.reload())

@@ -154,6 +154,7 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       ...(keyfiles && { sealed: { cipher, keyfiles } }),
       ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
       ...(options.control !== undefined && { control: options.control }),
+      storeLimit: options.record || undefined,
       ...(options.trace !== undefined && {
         trace: options.trace,
         traceLimit: options.traceLimit,

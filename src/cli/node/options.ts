@@ -6,6 +6,8 @@ export interface NodeOptions {
   readonly trace?: string
   /** Bytes. */
   readonly traceLimit?: number
+  /** The limit on the trace store in bytes, or 0 for none. */
+  readonly record?: number
   readonly traceSecrets?: boolean
   /** Key files, of which the first encrypts outgoing traffic. The default is the configured key, if encryption is enabled. */
   readonly authkey?: readonly string[]

@@ -1,3 +1,4 @@
+import { parseSegmentName } from '../../trace/segments.ts'
 import { withoutEscapes } from '../ansi.ts'
 import { largestFile, looksLikeBooth } from '../booth/booth-conf.ts'
 import {
@@ -51,6 +52,7 @@ function hasSettings(file: string): boolean {
 
 /** Classifies a file given to `muster conform` or `muster show`. */
 export function recordingKind(file: string): RecordingKind {
+  if (isCompressedTrace(file)) return 'trace'
   if (isCapture(headOf(file, captureHead))) return 'capture'
   return isLog(decompressedHeadOf(file, inspected.log)) ? 'log' : 'trace'
 }
@@ -75,6 +77,7 @@ export function notConfiguration(file: string): string | undefined {
 
 /** Describes a file that cannot even be a damaged trace. The result completes "FILE is …". */
 export function notTrace(file: string): string | undefined {
+  if (isCompressedTrace(file)) return undefined
   if (isBlank(file)) return 'empty'
   const text = withoutEscapes(peek(file, inspected.any).toString('latin1'))
   if (/^\s*(\{|$)/.test(text)) return undefined
@@ -189,7 +192,17 @@ export function isPlainTrace(file: string): boolean {
 
 /** Whether a generated node recorded the file, even if it is damaged. */
 export function isRecordedTrace(file: string): boolean {
-  return /"(muster|digest)"/.test(peek(file, inspected.log).toString('latin1'))
+  return isCompressedTrace(file) || /"(muster|digest)"/.test(peek(file, inspected.log).toString('latin1'))
+}
+
+/** A segment of a trace store counts by its name, since a power loss may leave it empty. */
+function isCompressedTrace(file: string): boolean {
+  if (parseSegmentName(file)) return true
+  return (
+    file.endsWith('.gz') &&
+    !isPipe(file) &&
+    Buffer.from(decompressedHeadOf(file, 1024)).toString('latin1').startsWith('{"muster":"trace"')
+  )
 }
 
 /** XML, or the text of pcs or crm. Standard input and bzip2 files are assumed to be CIBs. */

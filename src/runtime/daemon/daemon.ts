@@ -6,10 +6,10 @@ import { signalDispatcher } from '../groups/listeners.ts'
 import { every } from '../host/clock.ts'
 import { createHost, type Host } from '../host/host.ts'
 import type { Log } from '../host/log.ts'
-import type { Ports } from '../host/ports.ts'
+import { type Ports, witnessed } from '../host/ports.ts'
 import { type DiskSpace, openStore, type Store, type StoreOptions } from '../host/store.ts'
-import { openRotating } from '../host/trace-rotation.ts'
 import type { Request } from '../protocol/request.ts'
+import { type RecorderOptions, type RecorderPorts, recorders } from './recorders.ts'
 import type { Handlers, Service } from './service.ts'
 import { realSystem, type System } from './system.ts'
 
@@ -22,15 +22,10 @@ export type { Log }
 /** 'halted' after a run-time error of a spec, or when the disk failed; 'killed' by a member of the ring. */
 export type Exit = 'stopped' | 'halted' | 'killed'
 
-export interface DaemonOptions {
+export interface DaemonOptions extends RecorderOptions {
   /** The folder for the persistent state and, by default, the control socket. Each daemon needs its own. */
   readonly folder: string
   readonly control?: string
-  readonly trace?: string
-  /** Records CIBs in the trace without hiding their secrets. */
-  readonly traceSecrets?: boolean
-  /** The limit in bytes on the trace and its rotated file together. */
-  readonly traceLimit?: number | undefined
   /** Seeds the ranged timers. */
   readonly seed: number
   readonly log: Log
@@ -58,7 +53,7 @@ interface HostOptions extends Pick<Ports, 'send' | 'multicast'>, Omit<StoreOptio
   readonly trace?: string
 }
 
-export interface ServedHost extends Host {
+export interface ServedHost extends Host, Pick<Ports, 'witness'> {
   /** The number of earlier process starts. */
   readonly incarnation: number
   readonly disk: DiskSpace
@@ -90,7 +85,8 @@ export async function startDaemon(
   assemble: (daemon: Assembly) => Promise<void>,
 ): Promise<Daemon> {
   const { folder, log, system = realSystem } = options
-  const services: Service[] = []
+  const traces = recorders(options, system)
+  const services: Service[] = [traces]
   const hosts: Host[] = []
   const [ended, hurried] = [deferred<Exit>(), deferred<void>()]
   let phase: 'starting' | 'running' | 'stopping' | 'over' = 'starting'
@@ -129,7 +125,8 @@ export async function startDaemon(
   }
 
   function host(node: Node, given: HostOptions): ServedHost {
-    const made = openHost(node, { ...options, ...given, system }, serve, why => {
+    const recorder = traces.open(given.name, given.trace ?? options.trace)
+    const made = openHost(node, { ...options, ...given, system }, recorder, serve, why => {
       log('halted', `${given.name === undefined ? '' : `${given.name}: `}halted: ${why.message}`, 'error')
       void finish('halted')
     })
@@ -189,19 +186,12 @@ export async function startDaemon(
 function openHost(
   node: Node,
   options: HostOptions & DaemonOptions & { readonly system: System },
+  recorder: RecorderPorts,
   serve: Assembly['serve'],
   onHalt: (why: Error) => void,
 ): ServedHost {
   const { send, multicast } = options
   const { clock, files } = options.system
-  const trace =
-    options.trace === undefined
-      ? undefined
-      : openRotating(options.trace, options.traceSecrets ? 'clear' : 'hidden', options.traceLimit, {
-          now: clock.now,
-          log: text => options.log('trace', text, 'warning'),
-        })
-  if (trace) serve([{ close: trace.close }])
   const store = openStore(options.folder, node.stack, node.self, { reserveBytes: smallReserveBytes, ...options, files })
   const { kept, save, disk } = store
   serve([diskMonitor(store, options, onHalt)])
@@ -209,12 +199,8 @@ function openHost(
   const ports: Ports = {
     now: clock.now,
     after: clock.after,
-    send,
-    ...(multicast && { multicast }),
-    save,
-    record: trace?.record,
-    rotate: trace?.rotate,
-    traceTime: () => performance.timeOrigin + performance.now(),
+    ...recorder,
+    ...witnessed(recorder.witness, { save, send, ...(multicast && { multicast }) }),
     choose: random(options.seed).between,
     observe: step => {
       for (const observe of observers) observe(step)
@@ -225,6 +211,7 @@ function openHost(
     ...createHost(node, ports, { incarnation, changes: true, onHalt, ...(state && { kept: state }) }),
     incarnation,
     disk,
+    witness: recorder.witness,
     serve: services => {
       serve(services)
       observers.push(signalDispatcher(services.flatMap(({ handlerFor }) => (handlerFor ? [{ handlerFor }] : []))))

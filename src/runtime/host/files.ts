@@ -12,6 +12,7 @@ import {
 import os from 'node:os'
 import path from 'node:path'
 import { createFile, makeTrustedFolder, openTrusted, readTrustedFile } from '../../os/trust.ts'
+import { witnessFileCall } from './witness.ts'
 
 /** The file system calls that durable state needs. Each throws if it fails. */
 export interface Files {
@@ -42,11 +43,14 @@ export const realFiles: Files = {
   write: (file, text) => writeSynced(createFile(file, 0o600), text),
   append: (file, text) =>
     writeSynced(openTrusted(file, constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT), text),
-  overwrite: (file, text) => writeSynced(openTrusted(file, constants.O_WRONLY), text),
+  overwrite: (file, text) => writeSynced(openTrusted(file, constants.O_WRONLY), text, 'overwrite'),
   remove: file => rmSync(file, { force: true }),
   freeBytes,
-  rename: (from, to) => renameSync(from, to),
-  syncFolder: folder => withDescriptor(openSync(folder, 'r'), fsyncSync),
+  rename: (from, to) => {
+    renameSync(from, to)
+    witnessFileCall('rename')
+  },
+  syncFolder: folder => withDescriptor(openSync(folder, 'r'), handle => sync(handle, 'syncFolder')),
 }
 
 /** Replaces a file atomically: a crash at any instant leaves the old file or the new one. */
@@ -91,12 +95,18 @@ export function freeBytes(folder: string): number {
   return blocks === 0 ? Number.POSITIVE_INFINITY : bsize * (process.geteuid?.() === 0 ? bfree : bavail)
 }
 
-function writeSynced(handle: number, text: string): void {
+function writeSynced(handle: number, text: string, call: 'write' | 'overwrite' = 'write'): void {
   withDescriptor(handle, () => {
     // Unlike `writeSync`, this continues after a short write, so a full disk causes an error.
     writeFileSync(handle, text)
-    fsyncSync(handle)
+    witnessFileCall(call)
+    sync(handle, 'sync')
   })
+}
+
+function sync(handle: number, call: 'sync' | 'syncFolder'): void {
+  fsyncSync(handle)
+  witnessFileCall(call)
 }
 
 function withDescriptor(handle: number, use: (handle: number) => void): void {

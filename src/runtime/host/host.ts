@@ -1,8 +1,9 @@
 /*
  * The host runs the stack of one node: it feeds inputs to the generated reducers, stores durable state, writes the trace and
- * performs the effects. All I/O goes through `ports.ts`. `store.ts` and `journal.ts` hold the state, `trace-file.ts` the trace.
+ * performs the effects. All I/O goes through `ports.ts`. `store.ts` and `journal.ts` hold the state, and `recording.ts` writes the traces.
  */
 
+import { durableComparator } from '../../core/durable.ts'
 import { Breach, type Effect, type Named, type NodeId, type Remaining } from '../../core/machine.ts'
 import {
   initialState,
@@ -13,11 +14,11 @@ import {
   takers,
   whyCheckerOnly,
 } from '../../core/stack.ts'
-import { key, same, type Value } from '../../core/value.ts'
+import { key, type Value } from '../../core/value.ts'
 import { encodeConfigure, reconfigured } from '../../trace/configure.ts'
 import type { OutsideInput } from '../../trace/events.ts'
-import { type Recorder, recorder } from '../../trace/record.ts'
 import type { Ports } from './ports.ts'
+import { recordingOf } from './recording.ts'
 
 /** One incarnation of a node, from its start until it stops, crashes or halts. */
 export interface Host {
@@ -45,7 +46,7 @@ export interface Host {
   readonly configure: (machine: string, fields: Readonly<Record<string, Value>>) => void
   /**
    * Names a signal whose handlers may be slow. Messages that a step sends before its first such signal leave at once, so that peers
-   * work in parallel. They still wait if a durable field has changed by then, or if there is a trace, which records whole steps.
+   * work in parallel. They still wait if a durable field has changed by then, or if there is a trace file, which records whole steps.
    */
   readonly sendBefore: (signal: string) => void
   /** Stops taking steps. With `orderly`, the trace records a clean stop. */
@@ -77,8 +78,11 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
   let state = initialState(node, options.kept)
   let kept = options.kept
   let configured = node
-  const { record, traceTime = ports.now } = ports
-  const trace = record && recorder(node, state, options)
+  const trace = recordingOf(
+    { configured: () => configured, state: () => state, sendsBefore: () => before?.signal },
+    ports,
+    options,
+  )
   let running = false
   let stepping = false
   let halted: Error | undefined
@@ -90,7 +94,7 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
   let before: { readonly signal: string; readonly look: typeof sendEarly } | undefined
   /** The number of this step's effects that `sendEarly` has processed, or -1 until it is called. */
   let earlyEffects = -1
-  const sameDurable = durableComparator(node)
+  const sameDurable = durableComparator(node.stack)
 
   /** An input that arrives during a step, from a port that calls back synchronously, waits until the step ends. */
   function enqueue(input: OutsideInput): void {
@@ -108,8 +112,9 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
   function step(outside: OutsideInput): void {
     const { input, machine } = outside
     try {
+      trace?.beginStep()
       const result = nodeStep(configured, state, input, { machine, left, before })
-      if (trace) write(trace, withTimerReadings(outside), result)
+      trace?.step(withTimerReadings(outside), result)
       if (timerReadings.length > 0) timerReadings = []
       state = result.state
       save()
@@ -150,16 +155,10 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     return ms
   }
 
-  function write(trace: Recorder, outside: OutsideInput, result: NodeStep): void {
-    const now = traceTime()
-    if (outside.input.kind !== 'start') ports.rotate?.(() => trace.resumption(configured))
-    record?.(outside.input.kind === 'start' ? trace.start(now, result, options.kept) : trace.step(now, outside, result))
-  }
-
-  /** Writes a trace line that belongs to no step. */
-  function writeLine(line: string): void {
+  /** Records an event that belongs to no step. */
+  function recordOrHalt(record: () => void): void {
     try {
-      record?.(line)
+      record()
     } catch (error) {
       if (!(error instanceof PortError)) throw error
       halt(error)
@@ -241,7 +240,6 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     start: () => {
       if (running || halted) throw new Error('a host starts once')
       running = true
-      if (trace) writeLine(trace.header())
       enqueue({ input: { kind: 'start' } })
     },
     deliver: (from, message) => {
@@ -267,14 +265,14 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
       const input = encodeConfigure(node, machine, fields)
       const result = reconfigured(configured, input)
       if ('why' in result) throw new TypeError(result.why)
+      if (running && trace) recordOrHalt(() => trace.configure(input))
       configured = result
-      if (running && trace) writeLine(trace.configure(traceTime(), input))
     },
     sendBefore: signal => {
-      if (!trace) before = { signal, look: sendEarly }
+      if (!ports.record) before = { signal, look: sendEarly }
     },
     stop: orderly => {
-      if (running && orderly && trace) writeLine(trace.stop(traceTime()))
+      if (running && orderly && trace) recordOrHalt(trace.stop)
       end()
     },
   }
@@ -291,23 +289,5 @@ export class PortError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options)
     this.name = 'PortError'
-  }
-}
-
-/** Returns a function that compares the durable fields of two states of this node. */
-function durableComparator(node: Node): (before: NodeState, after: NodeState) => boolean {
-  const durable = node.stack.machines.flatMap((machine, i) => {
-    const names = machine.state.filter(field => field.durable).map(field => field.name)
-    return names.length > 0 ? [{ machine: i, names }] : []
-  })
-  type States = readonly Readonly<Record<string, unknown>>[]
-  return (one, other) => {
-    const [before, after] = [one, other] as unknown as [States, States]
-    for (const { machine, names } of durable) {
-      // Most machines take no part in a step, so their state objects are identical.
-      if (before[machine] === after[machine]) continue
-      for (const name of names) if (!same(before[machine]?.[name], after[machine]?.[name])) return false
-    }
-    return true
   }
 }

@@ -1,5 +1,7 @@
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { NodeState, NodeStep } from '../../core/stack.ts'
+import type { TraceStore } from './trace-store.ts'
+import type { Witness } from './witness.ts'
 
 /** The host's interface to its environment. Real nodes and the simulator each implement it. */
 export interface Ports {
@@ -24,6 +26,23 @@ export interface Ports {
   readonly record: ((line: string) => void) | undefined
   /** Called between two lines. If the trace file is full, begins a new one with this header. */
   readonly rotate?: ((header: () => string) => void) | undefined
+  readonly store?: Pick<TraceStore, 'admits' | 'append'> | undefined
+  /** With it, traces also have what the process really did. */
+  readonly witness?: Witness | undefined
   /** Reports a step to logs and services, after its state is saved and before its effects are performed. */
   readonly observe: (step: NodeStep) => void
+}
+
+type Outputs = Pick<Ports, 'save' | 'send' | 'multicast' | 'witness'>
+
+/** Has the ports that reach the disk and the network observed. */
+export function witnessed(witness: Witness | undefined, ports: Outputs): Outputs {
+  if (!witness) return ports
+  const { save, send, multicast } = ports
+  return {
+    witness,
+    save: state => witness.save(() => save(state)),
+    send: (to, message) => witness.send([to], message, () => send(to, message)),
+    ...(multicast && { multicast: (to, message) => witness.send(to, message, () => multicast(to, message)) }),
+  }
 }

@@ -5,6 +5,7 @@ import type { Json } from '../../trace/values.ts'
 import { checkedLine, withChecksum } from './checksum.ts'
 import { type Files, isNoSpace, replaceFile } from './files.ts'
 import { beginJournal, type CommitRecord, type Journal, journalFile, replayJournal } from './journal.ts'
+import { witnessState } from './witness.ts'
 
 /** The intact content of a state file, with its journal replayed. */
 export interface StateFile {
@@ -78,6 +79,7 @@ export function stateWriter(
       ? beginJournal({ files, file, stack }, slotInUse === 'a' ? 'b' : 'a', { state, snapshot })
       : undefined
     const checksum = commit(journal ? { journal: journal.commitRecord() } : { kept: stored })
+    witnessState(snapshot)
     if (slotInUse) emptyJournal(files, journalFile(file, slotInUse))
     knownUnjournalled = !large
     return checksum

@@ -11,11 +11,12 @@ import { type Node, type NodeStep, takers } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import { projectRoot } from '../../specs/project.ts'
 import { createHost, type Host } from '../host/host.ts'
-import type { Ports } from '../host/ports.ts'
+import { type Ports, witnessed } from '../host/ports.ts'
 import { emits, signalOf } from '../host/signals.ts'
 import { MisfitError, openStore, type Store, type Stored } from '../host/store.ts'
 import { after } from '../host/timer.ts'
 import { openTrace, type TraceFile } from '../host/trace-file.ts'
+import { Witness } from '../host/witness.ts'
 import { type App, type AppHost, type AppNode, hostApp } from './app.ts'
 import { EffectQueue } from './effect-queue.ts'
 import { messageOf, SetupError } from './errors.ts'
@@ -106,6 +107,7 @@ export class Incarnation {
   readonly #app: AppHost
   readonly #queue = new EffectQueue(thrown => this.#fail(thrown))
   readonly #trace: TraceFile | undefined
+  readonly #witness: Witness | undefined
   readonly #random = random(randomInt(2 ** 47))
   #settle: (closed: Promise<void>) => void = () => {}
   readonly #ended = new Promise<void>(resolve => {
@@ -129,14 +131,17 @@ export class Incarnation {
     }
     // Open the trace first: opening the store counts an incarnation, which must appear in the trace.
     this.#trace = options.trace === undefined ? undefined : openTrace(options.trace)
+    this.#witness = this.#trace && new Witness()
     try {
       this.store = openDurable(folder, node, options.migrate)
       this.host = this.#createHost(node, this.store, {
         record: this.#trace?.record,
+        witness: this.#witness,
         observe: step => this.#observe(step),
       })
     } catch (error) {
       this.#trace?.close()
+      this.#witness?.close()
       throw error
     }
     this.#app = hostApp(model, node, {
@@ -170,7 +175,9 @@ export class Incarnation {
     this.#queue.input(() => this.host.sendSignal(signal))
   }
 
-  #createHost(node: Node, { kept, save }: Store, ports: Pick<Ports, 'record' | 'observe'>): Host {
+  #createHost(node: Node, store: Store, ports: Pick<Ports, 'record' | 'observe' | 'witness'>): Host {
+    const { kept } = store
+    const { save, send } = witnessed(ports.witness, { save: store.save, send: this.#network.send })
     return createHost(
       node,
       {
@@ -179,7 +186,7 @@ export class Incarnation {
         choose: this.#random.between,
         ...ports,
         after: (ms, fire) => after(ms, () => this.#queue.input(fire)),
-        send: (to, message) => this.#queue.send(() => this.#network.send(to, message)),
+        send: (to, message) => this.#queue.send(() => send(to, message)),
       },
       {
         incarnation: kept.incarnation,
@@ -233,6 +240,7 @@ export class Incarnation {
     this.#queue.clear()
     this.#app.end()
     this.#trace?.close()
+    this.#witness?.close()
     this.#settle(this.#network.close().then(() => why && Promise.reject(why)))
   }
 }

@@ -22,7 +22,7 @@ export interface ResourceServiceOptions {
 /** The resource manager of a ring node whose state is in `folder`. */
 export function resourceService(
   daemon: Assembly,
-  { node, configured, state, sendSignal, sendBefore, disk }: ServedHost,
+  { node, configured, state, sendSignal, sendBefore, disk, witness }: ServedHost,
   { folder, control = controlPath(folder), agents = realAgents }: ResourceServiceOptions,
   members: () => readonly Member[],
   withTools: WithTools,
@@ -47,6 +47,7 @@ export function resourceService(
   const nodes = path.dirname(path.resolve(folder))
   const executor = createExecutor({
     system,
+    witness,
     nodes,
     tools,
     state: path.resolve(folder),

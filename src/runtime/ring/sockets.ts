@@ -2,6 +2,7 @@ import { createSocket, type Socket, type SocketOptions } from 'node:dgram'
 import { isIPv6 } from 'node:net'
 import type { NodeId } from '../../core/machine.ts'
 import { libcFunction } from '../../os/libc.ts'
+import { witnessSent } from '../host/witness.ts'
 import { type Counters, counters } from './counters.ts'
 import { batchedDatagrams, type Datagrams, descriptorOf, plainDatagrams } from './datagrams.ts'
 import { loadMmsg } from './mmsg.ts'
@@ -64,6 +65,7 @@ export function createOutlet(): Outlet {
       else {
         pendingSends++
         datagrams.send(bytes, address, onSent)
+        witnessSent(to)
       }
     },
     isCut: from => cutIn.has(from),

@@ -4,6 +4,7 @@
  */
 
 import type { Named, NodeId } from '../../core/machine.ts'
+import { witnessSent } from '../host/witness.ts'
 import type { Authkey } from './authkey.ts'
 import type { Codec } from './codec.ts'
 import type { Envelope, EnvelopeOptions } from './envelope.ts'
@@ -118,6 +119,7 @@ export function udpuOver(bound: Endpoint, outlet: Outlet, options: UdpOptions): 
   /** Delivers a node's messages to itself without the network, in order and after the step that sent them. */
   function loopBack(message: Named): void {
     ownMessages.push(message)
+    witnessSent(self)
     if (ownMessages.length > 1) return
     soon(() => {
       for (const one of ownMessages.splice(0)) if (open) options.deliver(self, one)

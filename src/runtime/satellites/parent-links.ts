@@ -3,6 +3,7 @@ import { createConnection, type Socket } from 'node:net'
 import type { Named, NodeId } from '../../core/machine.ts'
 import type { SatelliteConf } from '../../formats/satellite-options.ts'
 import { inSlice } from '../host/slices.ts'
+import { witnessSent } from '../host/witness.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
@@ -83,6 +84,7 @@ export function createParentLinks(options: ParentLinksOptions): ParentLinks {
   return {
     carries: codecs.out.carries,
     send: (to, message) => {
+      if (message.kind === 'Hello' || connections.get(to)?.link) witnessSent(to)
       if (message.kind === 'Hello') return open(to, message)
       connections.get(to)?.link?.send(codecs.out.encode(message))
       if (message.kind === 'Release') drop(to)

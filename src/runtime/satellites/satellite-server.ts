@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { countGarbage, countRequest } from '../host/heap.ts'
+import { witnessSent } from '../host/witness.ts'
 import type { Authkey } from '../ring/authkey.ts'
 import type { Counters } from '../ring/counters.ts'
 import type { MessageCodec } from './codec.ts'
@@ -89,7 +90,10 @@ export async function openSatelliteServer(options: SatelliteServerOptions): Prom
   })
   return {
     port: (server.address() as AddressInfo).port,
-    send: (to, message) => links.get(to)?.send(codecs.out.encode(message)),
+    send: (to, message) => {
+      if (links.has(to)) witnessSent(to)
+      links.get(to)?.send(codecs.out.encode(message))
+    },
     close: () => {
       for (const link of links.values()) link.finish()
       links.clear()

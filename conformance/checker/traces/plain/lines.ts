@@ -18,7 +18,7 @@ export interface Lines {
 
 const limits = { lines: maxSteps, characters: 2 ** 28, nodes: 256 }
 
-export function headerOf(file: string): Header | undefined {
+function headerOf(file: string): Header | undefined {
   const [first] = readTrace(file)
   return first?.kind === 'header' ? first.header : undefined
 }

@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: 'e52404474445f0f1acb40782bd173df81bcfb8ceec7c4b9c21e0b9736850767d',
+  hash: 'e91b71cc0532d3f076b1be0779a4bf0f76f5c1727ed48a9a214aa5c938f135d6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -2,6 +2,7 @@ import type { Named, NodeId } from '../../../core/machine.ts'
 import { realClock } from '../../host/clock.ts'
 import { PortError } from '../../host/host.ts'
 import { rateLimitedWarn } from '../../host/rate-limit.ts'
+import { witnessSent } from '../../host/witness.ts'
 import { messageOf, SetupError } from '../errors.ts'
 import type { CheckedCodec } from '../model.ts'
 import { addressText } from './addresses.ts'
@@ -49,8 +50,10 @@ export async function openNetwork(options: NetworkOptions): Promise<Network> {
   return {
     close: transport.close,
     send: (to, message) => {
-      if (to === self) setImmediate(deliver, self, message)
-      else if (addresses.has(to)) transport.send(to, encodeOrHalt(codec, message, maxMessageBytes[protocol]))
+      if (to === self) {
+        setImmediate(deliver, self, message)
+        witnessSent(self)
+      } else if (addresses.has(to)) transport.send(to, encodeOrHalt(codec, message, maxMessageBytes[protocol]))
       else warn('nobody', `dropped ${message.kind} to node ${to}, which the model does not have`)
     },
   }

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { connect, createServer, type Socket } from 'node:net'
 import type { NodeId } from '../../../core/machine.ts'
 import { sleep } from '../../host/timer.ts'
+import { witnessSent } from '../../host/witness.ts'
 import { frame, frameReader, heartbeat } from '../../ring/frames.ts'
 import type { Address } from './addresses.ts'
 import { Peer } from './tcp-peer.ts'
@@ -27,7 +28,10 @@ export async function openTcp(options: TransportOptions): Promise<Transport> {
   const timers = [setInterval(() => mesh.dial(), redialMs), setInterval(() => mesh.beat(), beat)]
   mesh.dial()
   return {
-    send: (to, bytes) => mesh.peers.get(to)?.send(frame(bytes)),
+    send: (to, bytes) => {
+      mesh.peers.get(to)?.send(frame(bytes))
+      witnessSent(to)
+    },
     close: async () => {
       // A node may send and stop before it has connected to a running peer.
       for (let waited = 0; waited < lingerMs && [...mesh.peers.values()].some(peer => peer.awaited); waited += redialMs)

@@ -1,6 +1,7 @@
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { isIPv6 } from 'node:net'
+import { witnessSent } from '../../host/witness.ts'
 import { type Address, addressText, ownersOf } from './addresses.ts'
 import type { Transport, TransportOptions } from './transport.ts'
 
@@ -28,6 +29,7 @@ export async function openUdp({ addresses, listen, receive, warn }: TransportOpt
     send: (to, bytes) => {
       const { host, port } = addresses.get(to) as Address
       sent = new Promise(resolve => socket.send(bytes, port, host, error => resolve(failed(error))))
+      witnessSent(to)
     },
     close: () => sent.then(close),
   }

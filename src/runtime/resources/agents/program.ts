@@ -61,6 +61,8 @@ export interface RunControl {
   readonly onStdout?: (output: string) => void
   /** Called with the pid of each process. The returned function is called when the process has exited. */
   readonly spawned?: (pid: number) => () => void
+  /** Notes a process in the node's traces. The returned function notes its exit code. */
+  readonly witness?: ((program: Program) => (code: number | null) => void) | undefined
   /** Logs a warning, even if the action succeeds. */
   readonly warn?: (text: string) => void
   /** Masks secrets in the standard error before it is quoted or truncated. */
@@ -94,6 +96,7 @@ export function spawnProgram(program: Program, control: RunControl): Promise<Out
   if ('kind' in launched) return Promise.resolve(launched)
   const { child, stdin, stdout, stderr } = launched
   if (child.pid !== undefined && control.spawned) child.once('exit', control.spawned(child.pid))
+  if (child.pid !== undefined && control.witness) child.once('exit', control.witness(program))
   const output = captureOutput(stdout, 'beginning', program.maxOutput)
   const errors = captureOutput(stderr, 'end')
   const errorText = () => control.conceal?.(errors.text()) ?? errors.text()

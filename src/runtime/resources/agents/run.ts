@@ -1,9 +1,11 @@
 import { concealing } from '../../../formats/cib/secrets.ts'
+import type { Witness } from '../../host/witness.ts'
 import { type ActionRequest, cancelled, createActionQueue, within } from './action-queue.ts'
 import { agentLog } from './agent-log.ts'
 import { fenceDevices } from './fence-devices.ts'
 import { installedAgents } from './installed.ts'
 import { type Agent, whyMissing } from './missing.ts'
+import { observedCall } from './observed.ts'
 import { runOcf } from './ocf.ts'
 import { type ActionResult, type Fencing, type Operation, statuses } from './operation.ts'
 import type { AgentPaths } from './paths.ts'
@@ -15,6 +17,7 @@ import { runSystemd } from './systemd.ts'
 
 export interface ExecutorOptions {
   readonly system?: AgentSystem
+  readonly witness?: Witness | undefined
   /** Folders with `resource.d/PROVIDER/TYPE`, in search order. */
   readonly ocfRoots?: readonly string[]
   /** Folders with `fence_…`. */
@@ -60,7 +63,7 @@ export interface ManualResult extends ActionResult {
 export const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 export function createExecutor(options: ExecutorOptions): Executor {
-  const { system = realAgents } = options
+  const { system = realAgents, witness: observer } = options
   const paths: AgentPaths = {
     find: system.find,
     ocfRoots: options.ocfRoots ?? ['/usr/lib/ocf'],
@@ -107,7 +110,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     parameters: Operation['parameters'],
     work: Work,
   ): Promise<ActionResult> {
-    const { resource, task, timeout } = request
+    const { resource, task, interval, timeout } = request
     const warn = (line: string) => options.log(`${resource} ${task}: ${line}`)
     let stderr = ''
     const onStderr = (errors: string) => {
@@ -116,7 +119,12 @@ export function createExecutor(options: ExecutorOptions): Executor {
     const changes = !['monitor', 'meta-data'].includes(task)
     const recorded = inFlight && changes && { spawned: (pid: number) => inFlight.record(pid, resource, task, timeout) }
     const conceal = concealing(parameters)
-    const ended = await actions.enqueue(request, control => work({ ...control, onStderr, warn, conceal, ...recorded }))
+    const witness: RunControl['witness'] =
+      observer &&
+      (program => observer.spawned({ resource, task, interval, timeout, ...observedCall(program, parameters) }))
+    const ended = await actions.enqueue(request, control =>
+      work({ ...control, onStderr, warn, conceal, witness, ...recorded }),
+    )
     const succeeded = ended.status === statuses.done && !failures.includes(ended.code)
     logOutput({ resource, task, failed: !succeeded, stderr })
     return ended

@@ -3,10 +3,9 @@ import type { Supplied } from '../../../../gen/cluster/remote-executor.ts'
 import { satelliteRefusal } from '../../../../gen/cluster/vetoes.ts'
 import type { Named } from '../../../core/machine.ts'
 import { rec } from '../../../core/value.ts'
-import type { Assembly } from '../../daemon/daemon.ts'
+import type { Assembly, ServedHost } from '../../daemon/daemon.ts'
 import type { Service } from '../../daemon/service.ts'
 import { combineListeners } from '../../groups/listeners.ts'
-import type { Host } from '../../host/host.ts'
 import { severityOfAgentLine } from '../agents/agent-log.ts'
 import type { AgentSystem } from '../agents/program.ts'
 import { createExecutor, type Executor } from '../agents/run.ts'
@@ -27,7 +26,11 @@ interface RemoteServiceOptions {
 const nothing = { ofResource: new Map<string, string>(), attributes: { parameters: {}, meta: {} } }
 
 /** Runs the agents of a satellite, for the machines `RemoteExecutor` and `Executor`. */
-export function remoteService(daemon: Assembly, { sendSignal }: Host, options: RemoteServiceOptions): Service {
+export function remoteService(
+  daemon: Assembly,
+  { sendSignal, witness }: ServedHost,
+  options: RemoteServiceOptions,
+): Service {
   const { folder, agents = realAgents } = options
   const { log } = daemon
   const system = { ...agents, ...daemon.system }
@@ -38,6 +41,7 @@ export function remoteService(daemon: Assembly, { sendSignal }: Host, options: R
   }
   const inner = createExecutor({
     system,
+    witness,
     state: path.resolve(folder),
     inFlight: path.join(folder, 'in-flight'),
     log: text => log('agent', text, severityOfAgentLine(text)),

@@ -1,0 +1,174 @@
+import type { Named, NodeId } from '../../../src/core/machine.ts'
+import type { NodeStep } from '../../../src/core/stack.ts'
+import { inWholeSeconds } from '../booth/traces.ts'
+import { hashOf, inFlightMs, Link, type Traffic } from './link.ts'
+import { isBuffered, isNextStart, type Stretch } from './stretch.ts'
+
+/**
+ * How a pass treats a receipt whose send may be unrecorded.
+ * - `first` assumes that trace files lack nothing before a start, and that clocks agree roughly.
+ * - `aligning` ignores the clocks as far as it can, to learn their offsets from the messages.
+ * - `aligned` relies on those offsets.
+ */
+export type Mode = 'first' | 'aligning' | 'aligned'
+
+/** How long such a receipt waits for its send, in milliseconds. */
+const patience: Readonly<Record<Mode, number>> = { first: 250, aligning: 1e12, aligned: 1 }
+
+export interface CausalityOptions {
+  readonly mode: Mode
+  readonly mixed: boolean
+  /** The latest stretch of each node. */
+  readonly stretches: ReadonlyMap<NodeId, Stretch>
+  readonly isOrdered: (from: Stretch, to: NodeId) => boolean
+}
+
+/** Matches receipts with sends. Where a message would arrive before it was sent, the receiver's clock is put forward. */
+export class Causality {
+  readonly traffic: Traffic = { messages: 0, lost: 0, duplicated: 0, reordered: 0 }
+  /** Whether the order so far rests on clocks or on an assumption, so that another pass might find another. */
+  isInDoubt = false
+  /** Receipts that were let through although their sender was being recorded. Many of them show that the clocks differ. */
+  unmatched = 0
+  readonly #options: CausalityOptions
+  readonly #links = new Map<NodeId, Map<NodeId, Link>>()
+  /** When each node last received a message of another, and when any node last received an unverified one. */
+  readonly #heardAt = new Map<NodeId, number>()
+  #unverifiedAt = -Infinity
+  /** The latest period in which each node took steps without a long break. A node that was paused still has old messages to read. */
+  readonly #steady = new Map<NodeId, { since: number; last: number }>()
+
+  constructor(options: CausalityOptions) {
+    this.#options = options
+  }
+
+  /** See `Order.waitOf`. With `isExcused`, the receipt is never stuck. */
+  waitOf(from: NodeId, receiver: Stretch, hash: number, time: number, isExcused: boolean): number {
+    const { mode, stretches } = this.#options
+    const link = this.#links.get(from)?.get(receiver.header.node)
+    if (link?.canArrive(hash)) return 0
+    const sender = stretches.get(from)
+    if (!sender || isExcused || mode === 'aligning' || sender.laws !== receiver.laws) return patience[mode]
+    if (this.#isRecordedAt(sender, link, time + receiver.offset)) return Infinity
+    if (
+      mode !== 'first' ||
+      this.#options.mixed ||
+      sender.phase === 'ended' ||
+      isBuffered(sender) ||
+      sender.header.resumes
+    )
+      return patience[mode]
+    this.isInDoubt = true
+    return Infinity
+  }
+
+  wasSent(from: NodeId, to: NodeId, hash: number): boolean {
+    return this.#links.get(from)?.get(to)?.wasSent(hash) ?? false
+  }
+
+  begins(stretch: Stretch): void {
+    if (stretch.header.resumes) this.isInDoubt = true
+    for (const link of this.#links.get(stretch.header.node)?.values() ?? []) link.senderBegins()
+  }
+
+  ends({ header, time, offset }: Stretch): void {
+    for (const links of this.#links.values()) links.get(header.node)?.receiverEnds(time + offset)
+  }
+
+  /** Returns whether the send is recorded. */
+  receive(from: NodeId, receiver: Stretch, message: Named, hash: number): boolean {
+    const { node } = receiver.header
+    const [sender, link] = [this.#options.stretches.get(from), this.#links.get(from)?.get(node)]
+    if (from !== node) this.#heardAt.set(node, receiver.time + receiver.offset)
+    if (!sender || !link?.canArrive(hash)) {
+      this.isInDoubt = true
+      this.#unverifiedAt = receiver.time + receiver.offset
+      if (sender?.phase === 'running' && sender !== receiver && sender.laws === receiver.laws) this.unmatched++
+      return false
+    }
+    const isWhole = sender.phase === 'running' && (this.#hasWholePast(sender) || link.isEstablished)
+    const rounded = inWholeSeconds(receiver.node, message)
+    const sentAt = link.receive(
+      rounded ? hashOf(rounded) : hash,
+      receiver.time + receiver.offset,
+      receiver.time,
+      isWhole,
+    )
+    if (sentAt !== undefined && (link.isMatched || (isWhole && this.#options.mode !== 'aligning')))
+      receiver.offset = Math.max(receiver.offset, sentAt - receiver.time)
+    return true
+  }
+
+  /** `isCounted`: the step lies in the window. */
+  send(sender: Stretch, { effects }: NodeStep, isCounted: boolean): void {
+    const time = sender.time + sender.offset
+    this.#noteProgress(sender.header.node, time)
+    for (const { effect } of effects) {
+      if (effect.kind !== 'send') continue
+      const exact = hashOf(effect.message)
+      const rounded = inWholeSeconds(sender.node, effect.message)
+      const counted = rounded ? hashOf(rounded) : exact
+      for (const to of effect.to.items) {
+        const isRunning = this.#options.stretches.get(to)?.phase === 'running'
+        const link = this.#linkOf(sender, to)
+        // A user's machine may `await` a message for any time.
+        if (sender.header.model === undefined) link.forgetOld(time, isRunning ? this.#readUntil(to) : Infinity)
+        link.send(counted, time, sender.time, isRunning && isCounted)
+        if (exact !== counted) link.send(exact, time, sender.time, false)
+      }
+    }
+  }
+
+  /** Two running nodes that may influence each other through unrecorded ones, and whose clocks no messages compare in both directions. */
+  unorderedAt(time: number): readonly [NodeId, NodeId] | undefined {
+    if (time - this.#unverifiedAt > inFlightMs) return undefined
+    const active = [...this.#heardAt]
+      .filter(([node, at]) => time - at <= inFlightMs && this.#options.stretches.get(node)?.phase === 'running')
+      .map(([node]) => node)
+    for (const node of active) {
+      const reached = new Set([node])
+      for (const from of reached)
+        for (const [to, link] of this.#links.get(from) ?? []) if (link.isMeasured) reached.add(to)
+      const other = active.find(one => !reached.has(one))
+      if (other !== undefined) return [node, other]
+    }
+    return undefined
+  }
+
+  /** Whether the sender's trace has every message that can arrive at this time. */
+  #isRecordedAt(sender: Stretch, link: Link | undefined, time: number): boolean {
+    if (sender.phase === 'running') return this.#hasWholePast(sender) || link?.isEstablished === true
+    if (sender.previous && this.#hasWholePast(sender)) return true
+    // The sender may have run to its end while the receipt waited.
+    const ended = sender.phase === 'ended' ? sender : sender.previous
+    if (!ended?.life || (!link?.isEstablished && !this.#hasWholePast(ended))) return false
+    this.isInDoubt ||= !link?.isMatched
+    return time < ended.time + ended.offset - (ended.life.stopped() ? 0 : inFlightMs)
+  }
+
+  #hasWholePast(stretch: Stretch): boolean {
+    const { previous, hasLostPast } = stretch
+    if (hasLostPast || !isNextStart(stretch)) return false
+    return !previous || (previous.life?.stopped() === true && !this.#options.mixed)
+  }
+
+  #noteProgress(node: NodeId, time: number): void {
+    const steady = this.#steady.get(node)
+    if (steady && time - steady.last < 60_000) steady.last = time
+    else this.#steady.set(node, { since: time, last: time })
+  }
+
+  #readUntil(node: NodeId): number {
+    const steady = this.#steady.get(node)
+    return steady && steady.last - steady.since > 60_000 ? steady.last : -Infinity
+  }
+
+  #linkOf(sender: Stretch, to: NodeId): Link {
+    const { node } = sender.header
+    const known = this.#links.get(node)?.get(to)
+    if (known) return known
+    const link = new Link(this.traffic, this.#options.isOrdered(sender, to))
+    this.#links.set(node, (this.#links.get(node) ?? new Map()).set(to, link))
+    return link
+  }
+}

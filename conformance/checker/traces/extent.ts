@@ -1,0 +1,89 @@
+import type { NodeId } from '../../../src/core/machine.ts'
+import type { TModel } from '../../../src/lang/typed.ts'
+import { addressesOf } from '../booth/traces.ts'
+import type { Coverage, Gap } from './judgement.ts'
+import type { Traffic } from './link.ts'
+import { isSimulated } from './runtime/check.ts'
+import { assumptionsOf } from './runtime/report.ts'
+import type { Tally } from './runtime/rules.ts'
+import { type Stretch, wallTimeOf } from './stretch.ts'
+
+const nothing: Tally = { timers: 0, saves: 0, sends: 0, agents: 0, dropped: 0, pauses: 0, longestPause: 0 }
+
+/** Counts what a pass has checked within its window, and what it could not. */
+export class Extent {
+  readonly tally: Tally = { ...nothing }
+  readonly notes = new Set<string>()
+  events = 0
+  lives = 0
+  crashes = 0
+  unverified = 0
+  readonly #since: number
+  readonly #traffic: Traffic
+  readonly #gaps: Gap[] = []
+  readonly #unobserved = new Set<string>()
+  readonly #untraced = new Set<NodeId>()
+  #period: { from: number; until: number } | undefined
+
+  constructor(since: number, traffic: Traffic) {
+    this.#since = since
+    this.#traffic = traffic
+  }
+
+  /** Returns whether this is the first event of the window. The counts of the time before are then dropped. */
+  reach(time: number): boolean {
+    if (this.#period) {
+      this.#period.from = Math.min(this.#period.from, time)
+      this.#period.until = Math.max(this.#period.until, time)
+      return false
+    }
+    this.#period = { from: time, until: time }
+    Object.assign(this.tally, nothing)
+    Object.assign(this.#traffic, { messages: 0, lost: 0, duplicated: 0, reordered: 0 })
+    return true
+  }
+
+  gap(gap: Gap): void {
+    if ((gap.until ?? Infinity) >= this.#since) this.#gaps.push(gap)
+  }
+
+  untraced(node: NodeId): void {
+    this.#untraced.add(node)
+  }
+
+  begins({ header, time, node }: Stretch): void {
+    const has = (name: string): boolean =>
+      header.model === undefined && node.stack.machines.some(one => one.name === name)
+    if (isSimulated(header, time)) this.#unobserved.add('timers, saves and sends of a simulated run')
+    else if (!header.observed) this.#unobserved.add('saves, sends and agents in traces that do not record them')
+    else if (has('Executor')) this.#unobserved.add('the parameters of agents, alert agents and the watchdog')
+    else if (has('Ticket') || has('ManualTicket'))
+      this.#unobserved.add("the writing of tickets to a site's CIB, and their handlers")
+  }
+
+  ends(stretch: Stretch): void {
+    if (wallTimeOf(stretch) < this.#since) return
+    for (const call of stretch.rules?.open() ?? [])
+      this.#unobserved.add(`where a trace of node ${stretch.header.node} ends, ${call}`)
+  }
+
+  coverage(stretches: ReadonlyMap<NodeId, Stretch>, model: TModel | undefined): Omit<Coverage, 'properties' | 'notes'> {
+    const all = [...stretches.values()]
+    const addresses = all.flatMap(one => addressesOf(one.node))
+    const offsets = all.filter(one => one.life).map(one => one.offset - one.clockStep)
+    const clockOffset = Math.max(0, Math.floor(Math.max(...offsets) - Math.min(...offsets)))
+    const untraced = [...this.#untraced].filter(node => !stretches.has(node))
+    return {
+      ...(addresses.length > 0 && { addresses: Object.fromEntries(addresses) }),
+      events: this.events,
+      nodes: [...stretches.keys()].sort((a, b) => a - b),
+      lives: this.lives,
+      crashes: this.crashes,
+      unverified: this.unverified,
+      ...(this.#period && { period: this.#period }),
+      gaps: [...untraced.map(node => ({ node, why: 'it has no trace here' })), ...this.#gaps],
+      runtime: { ...this.tally, ...this.#traffic, clockOffset, assumptions: assumptionsOf(model) },
+      unobserved: [...this.#unobserved],
+    }
+  }
+}

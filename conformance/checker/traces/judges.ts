@@ -1,0 +1,81 @@
+import type { NodeId } from '../../../src/core/machine.ts'
+import type { Stack } from '../../../src/core/stack.ts'
+import type { BrokenLaw } from '../broken-laws.ts'
+import type { Step } from './history/history.ts'
+import type { HistoryChecker, Laws, PropertyChecker } from './laws.ts'
+import type { Stretch } from './stretch.ts'
+
+/** The property checkers of a pass: one for each release, to which the nodes of other releases are unrecorded. */
+export class Judges {
+  /** For a user's own machines. Their properties need the whole history, so it ends at the first gap. */
+  own: (HistoryChecker & { readonly history: Map<NodeId, Step[]>; isCut: boolean }) | undefined
+  readonly #checkers = new Map<Laws, PropertyChecker | undefined>()
+  readonly #notes = new Set<string>()
+  readonly #broken: readonly BrokenLaw[]
+  /** The nodes of which each checker has been told that they are unrecorded, and has had no step since; each with `isGap`. */
+  readonly #unrecorded = new Map<Laws, Map<NodeId, boolean>>()
+
+  /** `broken` are the properties to skip. */
+  constructor(broken: readonly BrokenLaw[]) {
+    this.#broken = broken
+  }
+
+  of({ laws }: Stretch): PropertyChecker | undefined {
+    return this.#checkers.get(laws)
+  }
+
+  /** Creates the checker for the release of a stretch. The set of stacks selects the model. */
+  prepare({ laws, header }: Stretch, stacks: readonly Stack[]): void {
+    if (this.#checkers.has(laws) || this.own) return
+    const own = laws.historyJudgeOf?.(stacks, header.model)
+    if (own) {
+      this.own = { ...own, history: new Map(), isCut: false }
+      return
+    }
+    const judge = laws.judgeOf(stacks, header.model, new Set(this.#broken.map(one => one.law)))
+    if ('none' in judge) this.#notes.add(judge.none)
+    this.#checkers.set(laws, 'none' in judge ? undefined : judge)
+    this.#unrecorded.set(laws, new Map())
+    if (this.#checkers.size > 1) this.#notes.add('properties between nodes that ran different releases')
+  }
+
+  begins(stretch: Stretch, afterGap: boolean): void {
+    const { header, node, snapshot, laws } = stretch
+    const checker = this.of(stretch)
+    if (afterGap) this.cutHistory(header.node)
+    if (afterGap || (stretch.previous?.laws ?? laws) !== laws) checker?.unrecorded?.(header.node, true)
+    this.#unrecorded.get(laws)?.delete(header.node)
+    checker?.runs?.(header.node, node.stack)
+    if (snapshot) checker?.resumed?.(header.node, snapshot)
+  }
+
+  /** Tells the checker of a release that this node may be taking steps that it does not see. */
+  unrecorded(laws: Laws, node: NodeId, isGap: boolean): void {
+    const told = this.#unrecorded.get(laws)
+    if (!told || told.get(node) === true || told.get(node) === isGap) return
+    told.set(node, isGap)
+    this.#checkers.get(laws)?.unrecorded?.(node, isGap)
+  }
+
+  cutHistory(node: NodeId): void {
+    if (!this.own || this.own.isCut) return
+    this.own.isCut = true
+    this.#notes.add(`properties, from the first gap of node ${node} on: they need the whole history`)
+  }
+
+  properties(): string[] {
+    return [...new Set(this.#all().flatMap(one => one.properties))]
+  }
+
+  notes(): string[] {
+    return [...new Set([...this.#notes, ...this.#all().flatMap(one => one.notes)])]
+  }
+
+  broken(): BrokenLaw[] {
+    return [...this.#broken, ...this.#all().flatMap(one => one.broken?.() ?? [])]
+  }
+
+  #all(): PropertyChecker[] {
+    return [...this.#checkers.values()].filter(one => one !== undefined)
+  }
+}

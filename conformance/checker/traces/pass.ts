@@ -1,0 +1,412 @@
+import type { Diagnostic } from '../../../src/core/diagnostic.ts'
+import type { Named, NodeId } from '../../../src/core/machine.ts'
+import type { Stack } from '../../../src/core/stack.ts'
+import { keepsOrder } from '../../../src/lang/typed.ts'
+import { changedFields, encodeEffects } from '../../../src/trace/events.ts'
+import type { Event, Header } from '../../../src/trace/format.ts'
+import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
+import { kindOf, senderOf } from '../../../src/trace/written.ts'
+import { type BrokenLaw, noteBroken, sayBroken } from '../broken-laws.ts'
+import { Causality, type Mode } from './causality.ts'
+import type { Selection } from './conform.ts'
+import { Extent } from './extent.ts'
+import { nodeOf, releaseOf } from './headers.ts'
+import { maxSteps, signalsOf } from './history/history.ts'
+import { record } from './history/recorded.ts'
+import { beginIncarnation, type Incarnation, type Replayed } from './incarnation.ts'
+import { inputs } from './inputs.ts'
+import type { Coverage, Judgement } from './judgement.ts'
+import { Judges } from './judges.ts'
+import type { Laws, Violation } from './laws.ts'
+import { hashOf } from './link.ts'
+import { merge, type Next } from './merge.ts'
+import { type Refusal, rejectionOf } from './rejection.ts'
+import { runtimeChecker } from './runtime/check.ts'
+import { gapBefore, hasLostState, isBuffered, isNextStart, newStretch, type Stretch, wallTimeOf } from './stretch.ts'
+
+/** What earlier passes have found. */
+export interface Lessons {
+  /** The properties that raised a runtime error. That rejects nothing: they are skipped. */
+  readonly broken: BrokenLaw[]
+  /** The stacks of each release. */
+  readonly stacks: Map<Laws, Stack[]>
+  /** The offset of each stretch's clock, by the place of its header. */
+  readonly offsets: Map<string, number>
+  /** The time, by the nodes' own clocks, up to which those offsets were measured. */
+  alignedUntil: number
+}
+
+/** A pass ends with a verdict, with a new lesson, or at an event that may be out of order. */
+type End = Judgement | 'again' | { readonly doubtAt: number }
+
+interface Located {
+  readonly event: Event
+  readonly at: LineLocation
+}
+
+/** So many unmatched receipts from recorded nodes cannot all have been in flight. */
+const maxUnmatched = 20
+const placeOf = ({ file, line }: LineLocation): string => `${file}:${line}`
+
+/** One pass through the merged events. Those before the window are replayed for their state, and reject nothing. */
+export class Pass {
+  readonly #laws: Laws
+  readonly #lessons: Lessons
+  readonly #selection: Selection
+  readonly #mode: Mode
+  readonly #since: number
+  readonly #visit: ((event: Event, header: Header) => void) | undefined
+  /** The latest stretch of each node. */
+  readonly #stretches = new Map<NodeId, Stretch>()
+  /** The hash of the message that each node receives next. */
+  readonly #arriving = new Map<NodeId, number>()
+  /** Why the next event of a node is rejected: the header before it has another state. */
+  readonly #mismatches = new Map<NodeId, string>()
+  readonly #inputs = inputs()
+  readonly #causality: Causality
+  readonly #judges: Judges
+  readonly #extent: Extent
+  #steps = 0
+
+  constructor(laws: Laws, lessons: Lessons, selection: Selection, mode: Mode) {
+    this.#laws = laws
+    this.#lessons = lessons
+    this.#selection = selection
+    this.#mode = mode
+    this.#since = selection.since ?? -Infinity
+    this.#visit = selection.visitor?.()
+    this.#judges = new Judges(lessons.broken)
+    this.#causality = new Causality({
+      mode,
+      mixed: laws.mixed === true,
+      stretches: this.#stretches,
+      isOrdered: ({ header }) =>
+        header.observed === true && keepsOrder(this.#judges.own?.model.world.transport ?? 'datagram'),
+    })
+    this.#extent = new Extent(this.#since, this.#causality.traffic)
+  }
+
+  run(chains: readonly (readonly string[])[]): End {
+    const { until = Infinity } = this.#selection
+    const merged = merge(chains, {
+      timeOf: event => event.time + this.#stretchOf(event).offset,
+      waitOf: event => this.#waitOf(event),
+      isPastWindow: event => this.#wallTimeOf(event) > until,
+    })
+    const aligned = new Set<NodeId>()
+    for (const next of merged) {
+      const end = this.#take(next)
+      if (end) return end
+      if (this.#mode !== 'aligning' || next.kind !== 'event') continue
+      const { at, offset } = this.#stretchOf(next.event)
+      this.#lessons.offsets.set(placeOf(at), offset)
+      if (next.event.time > this.#lessons.alignedUntil && aligned.add(next.event.node).size === this.#stretches.size)
+        break
+    }
+    return this.#verdict()
+  }
+
+  #take(next: Next): End | undefined {
+    switch (next.kind) {
+      case 'problem':
+        return this.#undetermined(['a file is damaged or not a trace'], [next.diagnostic])
+      case 'header':
+        return this.#open(next)
+      case 'over':
+        return this.#over(this.#stretchOf(next), next.isPastWindow)
+      case 'stuck':
+        return this.#doubt(next) ?? this.#rejected(next, this.#whyStuck(next.event))
+      case 'event':
+        return this.#step(next)
+    }
+  }
+
+  #stretchOf({ node }: { readonly node: NodeId }): Stretch {
+    return this.#stretches.get(node) as Stretch
+  }
+
+  #wallTimeOf(event: Event): number {
+    return event.time + this.#stretchOf(event).clockStep
+  }
+
+  // ---------------------------------------------------------------- stretches
+
+  #open({ header, at, time }: Extract<Next, { kind: 'header' }>): End | undefined {
+    const { node, incarnation, resumes, clockStep = 0 } = header
+    const last = this.#stretches.get(node)
+    const isSameLife = resumes !== undefined && last?.header.incarnation === incarnation
+    if (isSameLife && last.phase === 'running' && last.life?.nextIndex() === resumes.index) {
+      const why = last.life.differsFrom(header)
+      last.clockStep = clockStep
+      if (why === undefined) return undefined
+      this.#mismatches.set(node, why)
+    }
+    const release = releaseOf(header, this.#laws)
+    if (!release) this.#selection.onUnknown?.(header)
+    const laws = release ?? this.#laws
+    const result = nodeOf(header, laws)
+    if ('reasons' in result)
+      return this.#undetermined(
+        result.reasons.map(reason => `node ${node}: ${reason}`),
+        result.path ? [problemAt(at, 'TR003', result.path, result.reasons.join('; '))] : [],
+      )
+    const previous = last?.life ? last : last?.previous
+    const stretch = newStretch(
+      { header, ...result },
+      { at, laws, previous, time, offset: this.#lessons.offsets.get(placeOf(at)) },
+    )
+    if (previous && hasLostState(stretch) && time !== undefined && time <= previous.time) {
+      const message = `incarnation ${incarnation} of node ${node} appears twice`
+      return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
+    }
+    const end = last && this.#close(last, !isSameLife)
+    if (previous) previous.previous = undefined
+    this.#stretches.set(node, stretch)
+    return end ?? (this.#mode === 'aligning' ? undefined : this.#prepareJudge(stretch))
+  }
+
+  #prepareJudge(stretch: Stretch): End | undefined {
+    const stacks = this.#lessons.stacks.get(stretch.laws) ?? []
+    this.#lessons.stacks.set(stretch.laws, stacks)
+    const { stack } = stretch.node
+    if (!stacks.some(one => one.name === stack.name) && stacks.push(stack) > 1) return 'again'
+    this.#judges.prepare(stretch, stacks)
+    return undefined
+  }
+
+  #over(stretch: Stretch, isPastWindow: boolean): End | undefined {
+    const last = stretch.life ? stretch : stretch.previous
+    if (last && !last.life?.stopped() && !(isPastWindow && last === stretch))
+      this.#extent.gap({ node: last.header.node, from: wallTimeOf(last), why: 'its trace ends without a stop' })
+    return this.#close(stretch, !isPastWindow && !isBuffered(stretch))
+  }
+
+  #close(stretch: Stretch, isEndOfProcess: boolean): End | undefined {
+    const { phase, life, header } = stretch
+    stretch.phase = 'ended'
+    if (phase !== 'running' || !life) return undefined
+    this.#causality.ends(stretch)
+    this.#extent.ends(stretch)
+    const failed = this.#judges.of(stretch)?.down(header.node, !life.stopped())
+    if (wallTimeOf(stretch) < this.#since) return undefined
+    if (isEndOfProcess && !life.stopped()) this.#extent.crashes++
+    if (failed?.broken) return this.#without(failed, `the end of node ${header.node}`)
+    return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
+  }
+
+  #lifeOf(stretch: Stretch): Incarnation {
+    const { previous, hasLostPast, laws } = stretch
+    // A new release may migrate the stored state.
+    const knowsDisk = !stretch.life && isNextStart(stretch) && !hasLostPast && previous?.laws === laws
+    stretch.life ??= beginIncarnation(stretch, knowsDisk ? previous.life?.onDisk() : undefined, this.#inputs)
+    return stretch.life
+  }
+
+  /** Called once the first event of a stretch has been replayed. */
+  #begin(stretch: Stretch, { lostTail }: Replayed): End | undefined {
+    const { header, at } = stretch
+    const isInWindow = wallTimeOf(stretch) >= this.#since
+    stretch.hasLostPast ||= lostTail === true
+    stretch.phase = 'running'
+    stretch.rules = runtimeChecker(stretch, stretch.time, this.#extent.tally)
+    const gap = gapBefore(stretch)
+    if (gap) this.#extent.gap(gap)
+    if (gap) this.#forgetOthers(stretch)
+    if (isInWindow && !header.resumes) this.#extent.lives++
+    this.#extent.begins(stretch)
+    this.#causality.begins(stretch)
+    this.#judges.begins(stretch, gap !== undefined)
+    if (!hasLostState(stretch)) return undefined
+    const message = `node ${header.node} restarts with lost or stale persistent state at ${placeOf(at)}`
+    // The model of a user's own machines has no such fault.
+    if (this.#judges.own) return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
+    if (isInWindow) this.#extent.notes.add(message)
+    const failed = this.#judges.of(stretch)?.stateLost?.(header.node)
+    return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
+  }
+
+  /** Something unrecorded has influenced this node. It may stem from any node whose trace has ended, or is of another release. */
+  #forgetOthers({ laws }: Stretch): void {
+    for (const [node, one] of this.#stretches)
+      if (one.laws !== laws || (one.phase !== 'running' && (one.life || one.previous)))
+        this.#judges.unrecorded(laws, node, one.laws !== laws || one.hasLostPast)
+  }
+
+  // ---------------------------------------------------------------- events
+
+  /** An undecodable message does not wait, since the replay rejects it. */
+  #waitOf(event: Event): () => number {
+    const stretch = this.#stretchOf(event)
+    if (kindOf(event) !== 'message' || stretch.phase === 'ended') return noWait
+    const [from, isExcused] = [senderOf(event), this.#wallTimeOf(event) < this.#since]
+    let hash: number | undefined
+    return () => {
+      if (hash === undefined) {
+        const outside = this.#inputs.see(stretch.node.stack, event)
+        if ('why' in outside || outside.input.kind !== 'message') return 0
+        hash = hashOf(outside.input.message)
+        this.#arriving.set(event.node, hash)
+      }
+      return this.#causality.waitOf(from, stretch, hash, event.time, isExcused)
+    }
+  }
+
+  #whyStuck(event: Event): Refusal {
+    const from = senderOf(event)
+    const why = this.#causality.wasSent(from, event.node, this.#arriving.get(event.node) as number)
+      ? `this message of node ${from} arrives twice or out of order, on an ordered link`
+      : `node ${from} has sent no such message to node ${event.node}`
+    return { why, rule: 'received', path: ['input', 'message'] }
+  }
+
+  #step(next: Located): End | undefined {
+    const { event } = next
+    const stretch = this.#stretchOf(event)
+    if (stretch.phase === 'ended') return undefined
+    const isInWindow = this.#wallTimeOf(event) >= this.#since
+    const mismatch = this.#mismatches.get(event.node)
+    if (mismatch && this.#mismatches.delete(event.node) && isInWindow)
+      return this.#rejected(next, { why: mismatch, path: [] })
+    const replayed = this.#lifeOf(stretch).replay(event)
+    if (!replayed.ok) return isInWindow ? this.#rejected(next, replayed) : this.#abandon(stretch, next.at)
+    const isFirst = isInWindow && this.#extent.reach(this.#wallTimeOf(event))
+    stretch.time = event.time
+    const end = stretch.phase === 'pending' ? this.#begin(stretch, replayed) : undefined
+    if (end) return end
+    const { outside, step } = replayed
+    if (outside?.input.kind === 'message') this.#receive(stretch, outside.input, isInWindow)
+    if (step) this.#causality.send(stretch, step, isInWindow)
+    if (this.#mode === 'aligning') return undefined
+    if (isInWindow) this.#visit?.(withResults(event, stretch, replayed), stretch.header)
+    const doubt = this.#causality.unmatched > maxUnmatched ? this.#doubt(next) : undefined
+    return doubt ?? this.#check(next, replayed, isInWindow ? (isFirst ? 'first' : 'inside') : 'before')
+  }
+
+  /** A step before the window is not the spec's, so the node's state is unknown until its next header. */
+  #abandon(stretch: Stretch, at: LineLocation): End | undefined {
+    this.#extent.notes.add(
+      `node ${stretch.header.node} from ${placeOf(at)}, which is rejected, until its next start or snapshot`,
+    )
+    return this.#close(stretch, false)
+  }
+
+  #receive(
+    receiver: Stretch,
+    { from, message }: { readonly from: NodeId; readonly message: Named },
+    isInWindow: boolean,
+  ): void {
+    const sender = this.#stretches.get(from)
+    const isVerified = this.#causality.receive(
+      from,
+      receiver,
+      message,
+      this.#arriving.get(receiver.header.node) as number,
+    )
+    // A message that equals a recorded one may still have been sent after the end of a trace.
+    if (isVerified && sender?.phase === 'running' && sender.laws === receiver.laws) return
+    if (!isVerified) this.#unverified(from, receiver, isInWindow)
+    this.#forgetOthers(receiver)
+  }
+
+  #unverified(from: NodeId, receiver: Stretch, isInWindow: boolean): void {
+    const sender = this.#stretches.get(from)
+    if (isInWindow) this.#extent.unverified++
+    if (isInWindow && !sender?.life && !sender?.previous) this.#extent.untraced(from)
+    if (sender?.phase !== 'running') this.#judges.unrecorded(receiver.laws, from, sender !== undefined)
+    if (!sender) return
+    this.#judges.cutHistory(from)
+    if (sender.phase === 'pending') sender.hasLostPast = true
+  }
+
+  #check(next: Located, replayed: Replayed, place: 'before' | 'first' | 'inside'): End | undefined {
+    const { event } = next
+    const stretch = this.#stretchOf(event)
+    const life = this.#lifeOf(stretch)
+    const { outside, step, before, early = 0 } = replayed
+    const signals = step ? signalsOf(step) : []
+    const fault = stretch.rules?.check(
+      event,
+      outside && step && before && { index: event.index, outside, before, step, signals, early },
+    )
+    const { own } = this.#judges
+    if (own && !own.isCut) {
+      if (this.#steps++ === maxSteps) return this.#undetermined([`the run has more than ${maxSteps} events`], [])
+      record(own.history, life, event, next.at, replayed)
+    }
+    const checker = this.#judges.of(stretch)
+    const failed =
+      checker?.after(event.node, life.state(), signals, event.time + stretch.offset) ??
+      (place === 'first' ? checker?.recheck?.() : undefined)
+    if (failed?.broken) return this.#without(failed, placeOf(next.at))
+    if (place === 'before') return undefined
+    if (fault) return this.#rejected(next, { ...fault, path: [] })
+    if (failed) return this.#doubt(next) ?? this.#violated(next, failed)
+    this.#extent.events++
+    return undefined
+  }
+
+  // ---------------------------------------------------------------- verdicts
+
+  #doubt({ event }: Located): End | undefined {
+    this.#causality.unmatched = 0
+    const isOpen = this.#causality.isInDoubt && event.time > this.#lessons.alignedUntil
+    return isOpen ? { doubtAt: event.time } : undefined
+  }
+
+  #without({ property, why }: Violation, at: string): End {
+    this.#lessons.broken.push({ law: property, why, at })
+    return 'again'
+  }
+
+  #violated(next: Located, { property, why, site }: Violation): Judgement {
+    const unordered = this.#causality.unorderedAt(next.event.time + this.#stretchOf(next.event).offset)
+    if (!unordered)
+      return this.#rejected(next, { why: `${property} does not hold after this event: ${why}`, path: [], site })
+    const [one, other] = unordered
+    const doubt = `the clocks of node ${one} and node ${other} agree, which only the traces of the other nodes can show`
+    return this.#undetermined([`${property} does not hold after ${placeOf(next.at)} if ${doubt}`], [])
+  }
+
+  #verdict(): Judgement {
+    const { since, until } = this.#selection
+    if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
+      return this.#undetermined(['the traces have no event of that time'], [])
+    const { own } = this.#judges
+    if (own && own.history.size > 0)
+      return own.check(new Map([...own.history].sort(([a], [b]) => a - b)), this.#coverage())
+    const broken = this.#judges.broken()
+    if (broken.length === 0) return { judgement: 'accepted', ...this.#coverage() }
+    return { judgement: 'undetermined', reasons: broken.map(sayBroken), diagnostics: [], ...this.#coverage([]) }
+  }
+
+  #rejected(next: Located, refusal: Refusal): Judgement {
+    const rejection = rejectionOf(next, this.#stretchOf(next.event).header.incarnation, refusal)
+    return {
+      judgement: 'rejected',
+      rejection: { ...rejection, time: this.#wallTimeOf(next.event) },
+      ...this.#coverage(),
+    }
+  }
+
+  #undetermined(reasons: readonly string[], diagnostics: readonly Diagnostic[]): Judgement {
+    return { judgement: 'undetermined', reasons, diagnostics, ...this.#coverage() }
+  }
+
+  #coverage(broken: readonly string[] = this.#judges.broken().map(noteBroken)): Coverage {
+    return {
+      ...this.#extent.coverage(this.#stretches, this.#judges.own?.model),
+      properties: this.#judges.properties(),
+      notes: [...broken, ...this.#extent.notes, ...this.#judges.notes()],
+    }
+  }
+}
+
+const noWait = (): number => 0
+
+/** An event as a full trace has it, without its digest, and at the time of the system clock. */
+function withResults(event: Event, { node: { stack }, clockStep }: Stretch, { step, before }: Replayed): Event {
+  const { node, index, time, input, seen, digest } = event
+  const effects = step ? encodeEffects(stack, step.effects) : []
+  const changed = step && before && changedFields(stack, before, step.state)
+  return { node, index, time: time + clockStep, input, seen, digest, effects, changed }
+}

@@ -1,0 +1,61 @@
+import type { Job } from '../../../../gen/cluster/outcomes.ts'
+import type { List, SortedMap, Value } from '../../../../src/core/value.ts'
+import type { Event, Header } from '../../../../src/trace/format.ts'
+import type { Opened } from '../incarnation.ts'
+import { agentRules } from './agents.ts'
+import { fenceRules } from './fence-agents.ts'
+import { outputRules } from './outputs.ts'
+import { countPause, type Fault, type Moment, type RuleChecker, type Taken, type Tally } from './rules.ts'
+import { timerRules } from './timers.ts'
+
+/** Applies the rules of `rules.ts` to one stretch of a trace. */
+export interface RuntimeChecker {
+  readonly check: (event: Event, taken: Taken | undefined) => Fault | undefined
+  /** Describes the calls that are still waiting for a result. */
+  readonly open: () => readonly string[]
+}
+
+/** Whether a simulation of a model recorded it. Its time counts from 0, and its nodes' clocks may have any rate. */
+export function isSimulated({ observed, model }: Header, time: number): boolean {
+  return !observed && model !== undefined && time < 1e11
+}
+
+export function runtimeChecker(opened: Opened, time: number, tally: Tally): RuntimeChecker {
+  const now: Moment = { time, previous: time, awake: time }
+  const checkers = isSimulated(opened.header, time) ? [] : checkersOf(opened, now, tally)
+  let paused = 0
+  return {
+    check: ({ time, seen = [] }, taken) => {
+      let fault: Fault | undefined
+      for (const one of seen) {
+        if (one.kind !== 'pause') continue
+        paused += one.ms
+        countPause(tally, one.ms)
+      }
+      now.previous = now.time
+      now.time = time
+      now.awake = time - paused
+      for (const checker of checkers) {
+        for (const one of seen) fault = firstOf(fault, checker.saw?.(one))
+        if (taken) fault = firstOf(fault, checker.took(taken))
+      }
+      return fault
+    },
+    open: () => checkers.flatMap(one => one.open?.() ?? []),
+  }
+}
+
+const firstOf = (one: Fault | undefined, other: Fault | undefined): Fault | undefined => one ?? other
+
+function checkersOf({ header, node: { stack }, snapshot }: Opened, now: Moment, tally: Tally): RuleChecker[] {
+  if (!header.observed) return [timerRules(false, now, tally)]
+  const isDaemon = header.model === undefined
+  const ofHost = [outputRules(stack, !isDaemon, now, tally), timerRules(true, now, tally)]
+  if (!isDaemon || !stack.machines.some(one => one.name === 'Executor')) return ofHost
+  const valuesOf = (machine: string, field: string): readonly unknown[] => {
+    const state = snapshot?.[stack.machines.findIndex(one => one.name === machine)] ?? {}
+    return (Reflect.get(state, field) as SortedMap<Value, Value> | undefined)?.values ?? []
+  }
+  const running = valuesOf('Executor', 'running').flatMap(jobs => (jobs as List<Job>).items)
+  return [...ofHost, agentRules(running, now, tally), fenceRules(valuesOf('Fencer', 'attempts').length > 0, tally)]
+}

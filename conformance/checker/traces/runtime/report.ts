@@ -1,0 +1,70 @@
+import type { TModel } from '../../../../src/lang/typed.ts'
+import { keepsOrder } from '../../../../src/lang/typed.ts'
+import type { Coverage, Gap, RuntimeSummary } from '../judgement.ts'
+
+export const plural = (n: number, what: string): string => `${n} ${what}${n === 1 ? '' : 's'}`
+
+/** A real run has times since 1970, and a simulated one since its beginning. */
+export function timeText(ms: number): string {
+  return ms > 1e11 && ms < 1e14 ? new Date(ms).toISOString() : `${ms} ms`
+}
+
+/** Each of Muster's own machines has many models, so their assumptions are summed up. */
+export function assumptionsOf(model: TModel | undefined): RuntimeSummary['assumptions'] {
+  if (!model)
+    return {
+      network: 'the models permit all three',
+      pauses: 'the models permit them',
+      clocks: 'only leases and watchdogs depend on their rates',
+    }
+  const { lossy, duplicating, transport, faults, clocks, running } = model.world
+  const budget = (most: number, what: string): string =>
+    most === 0 ? `no ${what}` : most === Infinity ? what : `${what} of at most ${most}`
+  const order = keepsOrder(transport) ? 'no reordering' : 'reordering'
+  const isTimed = clocks !== undefined || running !== undefined
+  const rates = clocks?.drift ? `permits a drift of ${clocks.drift} in ${clocks.per}` : 'has no drift'
+  return {
+    network: `${model.name} has ${transport === 'soup' ? 'all three' : `${budget(lossy, 'loss')}, ${budget(duplicating, 'duplication')} and ${order}`}`,
+    pauses: `${model.name} ${isTimed && faults.pauses === 0 ? 'has none' : 'permits them'}`,
+    clocks: `${model.name} ${isTimed ? rates : 'has no clocks'}`,
+  }
+}
+
+const maxGapsShown = 12
+
+/** The lines of a report on the runtime, its environment and the gaps. */
+export function runtimeLines({ runtime, period, gaps = [], nodes }: Coverage): string[] {
+  if (!runtime || !period) return []
+  const { timers, saves, sends, agents, pauses, longestPause, assumptions } = runtime
+  const counts = Object.entries({ timer: timers, save: saves, send: sends, 'agent result': agents })
+  const checked = counts.flatMap(([what, count]) => (count > 0 ? [plural(count, what)] : []))
+  return [
+    `from ${timeText(period.from)} until ${timeText(period.until)}`,
+    ...(checked.length > 0 ? [`runtime: ${checked.join(', ')} checked`] : []),
+    ...(nodes.length > 1 ? [networkLine(runtime), clockLine(runtime)] : []),
+    `pauses: ${pauses === 0 ? 'none' : `${pauses}, of up to ${longestPause} ms`} (${assumptions.pauses})`,
+    ...gaps.slice(0, maxGapsShown).map(gapLine),
+    ...(gaps.length > maxGapsShown ? [`${plural(gaps.length - maxGapsShown, 'more gap')}: see --json`] : []),
+  ].map(line => `  ${line}`)
+}
+
+function networkLine({ messages, lost, duplicated, reordered, dropped, assumptions }: RuntimeSummary): string {
+  const unsent = dropped > 0 ? `; ${dropped} never left their sender` : ''
+  return `network: ${plural(messages, 'message')} arrived, ${lost} lost, ${duplicated} duplicated, ${reordered} reordered (${assumptions.network})${unsent}`
+}
+
+function clockLine({ clockOffset, drift, assumptions }: RuntimeSummary): string {
+  const offset = clockOffset > 0 ? `at least ${clockOffset} ms apart` : 'no offset seen'
+  const rate = drift
+    ? `a drift of up to ${drift.ms} ms in ${Math.round(drift.within / 1000)} s`
+    : 'too few messages to measure drift'
+  return `clocks: ${offset}, ${rate} (${assumptions.clocks})`
+}
+
+function gapLine({ node, from, until, why }: Gap): string {
+  const bounds = [
+    from === undefined ? '' : ` after ${timeText(from)}`,
+    until === undefined ? '' : ` until ${timeText(until)}`,
+  ]
+  return `gap: node ${node}${bounds.join('')}: ${why}`
+}

@@ -1,0 +1,75 @@
+/*
+ * The rules for the runtime around the reducers. A replay gives what each step asked for, and the observations of the next event give
+ * what the process did. The manual has the same list: a test compares them.
+ */
+import type { Named } from '../../../../src/core/machine.ts'
+import type { NodeState, NodeStep } from '../../../../src/core/stack.ts'
+import type { OutsideInput } from '../../../../src/trace/events.ts'
+import type { Observation } from '../../../../src/trace/observations.ts'
+
+export const rules = {
+  notEarly: 'A timer does not fire before its shortest delay.',
+  notOverdue: 'A timer fires by its longest delay, unless the process is paused.',
+  timeLeft: 'A step does not read more remaining time than a timer can have.',
+  saved: 'A step that changes durable state saves exactly that state.',
+  synced: 'Each write of a save is synced, and so is the folder after a rename.',
+  savedFirst: 'The save ends before a message or an agent that depends on it.',
+  sent: 'The transport gets the messages of each step, in order, and no others.',
+  received: 'A received message was sent. Over an ordered link it arrives once, and in order.',
+  agentCalled: 'An agent runs only for a call of the spec, with its action and its resource or target.',
+  agentResult: 'Each call gets one result, which is the one that its process gave.',
+  agentTimeout: 'A call neither times out early nor outlasts its timeout.',
+} as const
+
+export interface Fault {
+  readonly rule: keyof typeof rules
+  readonly why: string
+}
+
+/** A replayed step. */
+export interface Taken {
+  readonly index: number
+  readonly outside: OutsideInput
+  readonly before: NodeState
+  readonly step: NodeStep
+  readonly signals: readonly Named[]
+  /** The number of its first effects that may precede its save: see `Header.sendsBefore`. */
+  readonly early: number
+}
+
+/** The times of the current event, in milliseconds. */
+export interface Moment {
+  time: number
+  previous: number
+  /** The time without the observed pauses. */
+  awake: number
+}
+
+/** How much each rule has checked, and what the models permit. */
+export interface Tally {
+  timers: number
+  saves: number
+  sends: number
+  agents: number
+  /** Messages that their sender's transport did not put on the wire. */
+  dropped: number
+  pauses: number
+  longestPause: number
+}
+
+/** Some of the rules, for one stretch of a trace. A fault is returned once, so checking can go on after it. */
+export interface RuleChecker {
+  readonly saw?: (observation: Observation) => Fault | undefined
+  readonly took: (taken: Taken) => Fault | undefined
+  /** Describes the calls that are still waiting for a result. */
+  readonly open?: () => readonly string[]
+}
+
+/** Shorter stalls are not counted. */
+const shortestPause = 500
+
+export function countPause(tally: Tally, ms: number): void {
+  if (ms < shortestPause) return
+  tally.pauses++
+  tally.longestPause = Math.max(tally.longestPause, Math.round(ms))
+}

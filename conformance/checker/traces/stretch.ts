@@ -1,0 +1,84 @@
+import { compactVersion } from '../../../src/trace/format.ts'
+import type { LineLocation } from '../../../src/trace/read.ts'
+import type { Incarnation, Opened } from './incarnation.ts'
+import type { Gap } from './judgement.ts'
+import type { Laws } from './laws.ts'
+import type { RuntimeChecker } from './runtime/check.ts'
+
+/** Consecutive events of one incarnation of a node. It begins with a start or a snapshot, and may span several files. */
+export interface Stretch extends Opened {
+  readonly at: LineLocation
+  /** The release whose machines it ran. */
+  readonly laws: Laws
+  /** The node's previous stretch that has events. It is dropped once another follows this one. */
+  previous: Stretch | undefined
+  phase: 'pending' | 'running' | 'ended'
+  life?: Incarnation
+  rules?: RuntimeChecker
+  /** The time of its latest event, by its own clock. */
+  time: number
+  /** These are added to its times to give the system clock's, and the clock that all nodes share. */
+  clockStep: number
+  offset: number
+  /** Whether the node is known to have taken unrecorded steps before it. */
+  hasLostPast: boolean
+}
+
+interface Beginning extends Pick<Stretch, 'at' | 'laws' | 'previous'> {
+  /** The time of its first event. */
+  readonly time: number | undefined
+  /** The offset of its clock, if an earlier pass has measured it. */
+  readonly offset: number | undefined
+}
+
+export function newStretch(opened: Opened, { at, laws, previous, time, offset }: Beginning): Stretch {
+  const { clockStep = 0, incarnation } = opened.header
+  const isSameClock = previous?.header.incarnation === incarnation && opened.snapshot !== undefined
+  const inherited = (previous?.offset ?? 0) + (isSameClock ? 0 : clockStep - (previous?.clockStep ?? 0))
+  // A machine may boot with its clock set back.
+  const least = previous && time !== undefined ? previous.time + previous.offset - time : -Infinity
+  const clocks = { time: time ?? 0, clockStep, offset: Math.max(offset ?? inherited, least) }
+  return { ...opened, ...clocks, at, laws, previous, phase: 'pending', hasLostPast: false }
+}
+
+/** Whether the node's state folder was lost, replaced or restored from a copy before this stretch. */
+export function hasLostState({ header, previous }: Stretch): boolean {
+  if (!previous?.life || header.incarnation > previous.header.incarnation) return false
+  return header.incarnation < previous.header.incarnation || (header.resumes?.index ?? 0) < previous.life.nextIndex()
+}
+
+/** Whether it is the very next start of the node, or its first. */
+export function isNextStart({ header, previous }: Stretch): boolean {
+  return !header.resumes && header.incarnation === (previous ? previous.header.incarnation + 1 : 0)
+}
+
+/** A store buffers its events, so it loses some whenever its node does not stop cleanly. A trace file loses them only with the power. */
+export function isBuffered({ header }: Stretch): boolean {
+  return header.version === compactVersion
+}
+
+/** What is missing before a stretch whose first event has just been replayed. */
+export function gapBefore(stretch: Stretch): Gap | undefined {
+  const { header, previous } = stretch
+  const why = header.gap ?? (previous ? causeAfter(previous, stretch) : firstCause(stretch))
+  if (why === undefined) return undefined
+  return { node: header.node, ...(previous && { from: wallTimeOf(previous) }), until: wallTimeOf(stretch), why }
+}
+
+export function wallTimeOf({ time, clockStep }: Stretch): number {
+  return time + clockStep
+}
+
+function firstCause({ header, hasLostPast }: Stretch): string | undefined {
+  if (header.resumes) return 'its trace begins while it runs'
+  return hasLostPast ? 'it sent messages before its trace begins' : undefined
+}
+
+function causeAfter(previous: Stretch, stretch: Stretch): string | undefined {
+  if (stretch.header.resumes || !(isNextStart(stretch) || hasLostState(stretch)))
+    return 'a part of its trace is missing'
+  if (previous.life?.stopped())
+    return stretch.hasLostPast ? 'something is unrecorded between its stop and its start' : undefined
+  if (stretch.hasLostPast) return 'it went down, and its last steps are lost'
+  return isBuffered(previous) ? 'it went down, and its last steps may be lost' : undefined
+}

@@ -1,0 +1,69 @@
+import path from 'node:path'
+import { storeFolder } from '../../trace/segments.ts'
+import { realFiles } from '../host/files.ts'
+import type { Log } from '../host/log.ts'
+import type { Ports } from '../host/ports.ts'
+import { segmentFiles } from '../host/segment-files.ts'
+import { openRotating } from '../host/trace-rotation.ts'
+import { TraceStore } from '../host/trace-store.ts'
+import { Witness } from '../host/witness.ts'
+import type { Service } from './service.ts'
+import type { System } from './system.ts'
+
+export interface RecorderOptions {
+  /** A file for the full trace. */
+  readonly trace?: string
+  /** Records CIBs in that file without hiding their secrets. */
+  readonly traceSecrets?: boolean
+  /** The limit in bytes on that file and its rotated file together. */
+  readonly traceLimit?: number | undefined
+  /** The limit in bytes on the trace store. Without it, the daemon has none. */
+  readonly storeLimit?: number | undefined
+}
+
+export type RecorderPorts = Pick<Ports, 'record' | 'rotate' | 'store' | 'witness' | 'traceTime'>
+
+/** The traces of all hosts of a daemon. Their recordings share the limit of the store equally. */
+export interface Recorders extends Service {
+  /** The only host of a daemon has no name. */
+  readonly open: (name: string | undefined, trace: string | undefined) => RecorderPorts
+  /** The cause of a present gap in the store. */
+  readonly suspended: () => string | undefined
+}
+
+export function recorders(
+  {
+    folder,
+    log,
+    storeLimit,
+    traceSecrets,
+    traceLimit,
+  }: RecorderOptions & { readonly folder: string; readonly log: Log },
+  { clock, files }: System,
+): Recorders {
+  const stores: TraceStore[] = []
+  const opened: ({ readonly close: () => unknown } | undefined)[] = []
+
+  function openStore(name: string | undefined, total: number): TraceStore {
+    const limit = (): number => total / stores.length
+    const own = path.join(storeFolder(folder), name === undefined ? 'node' : `ticket.${encodeURIComponent(name)}`)
+    const store = new TraceStore({ files: segmentFiles(own, limit), clock, log, limit })
+    stores.push(store)
+    return store
+  }
+
+  return {
+    open: (name, trace) => {
+      const suspension = { now: clock.now, log: (text: string) => log('trace', text, 'warning') }
+      const file =
+        trace === undefined ? undefined : openRotating(trace, traceSecrets ? 'clear' : 'hidden', traceLimit, suspension)
+      const store = storeLimit === undefined ? undefined : openStore(name, storeLimit)
+      const witness = (file || store) && files === realFiles ? new Witness() : undefined
+      opened.push(file, store, witness)
+      const traceTime = (): number => performance.timeOrigin + performance.now()
+      return { record: file?.record, rotate: file?.rotate, store, witness, traceTime }
+    },
+    suspended: () => stores.find(one => one.suspended)?.suspended,
+    close: () => Promise.all(opened.map(one => one?.close())),
+  }
+}

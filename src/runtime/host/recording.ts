@@ -1,0 +1,82 @@
+import type { Node, NodeState, NodeStep } from '../../core/stack.ts'
+import { compactEvent, compactHeader } from '../../trace/compact.ts'
+import type { Configure } from '../../trace/configure.ts'
+import { encodeInput, encodeKept, type OutsideInput } from '../../trace/events.ts'
+import type { TraceInput } from '../../trace/format.ts'
+import type { Observation } from '../../trace/observations.ts'
+import { type RecordOptions, recorder } from '../../trace/record.ts'
+import type { Ports } from './ports.ts'
+
+/** Writes the events of one host to its trace file and its trace store. Only the file can throw. */
+export interface Recording {
+  /** Called before each step. An event has the time at which its step began, so no timer of that step can be due earlier. */
+  readonly beginStep: () => void
+  readonly step: (outside: OutsideInput, result: NodeStep) => void
+  readonly configure: (input: Configure) => void
+  readonly stop: () => void
+}
+
+/** The host as it is before the event that is being recorded. */
+interface Recorded {
+  readonly configured: () => Node
+  readonly state: () => NodeState
+  readonly sendsBefore: () => string | undefined
+}
+
+/** Returns `undefined` if the ports record nothing. */
+export function recordingOf(
+  host: Recorded,
+  { record, rotate, store, witness, now, traceTime = now }: Ports,
+  given: RecordOptions & { readonly kept?: NodeState },
+): Recording | undefined {
+  if (!record && !store) return undefined
+  const options = { ...given, observed: witness !== undefined }
+  const { stack } = host.configured()
+  const file = record && recorder(host.configured(), host.state(), options)
+  let index = 0
+  let time = 0
+  let seen: readonly Observation[] = []
+
+  function beginStep(): void {
+    time = traceTime()
+    if (witness) seen = witness.take()
+  }
+
+  function toStore(input: () => TraceInput): void {
+    const position = { node: host.configured(), index: index++, state: host.state() }
+    const sendsBefore = host.sendsBefore()
+    if (store?.admits(time, more => compactHeader(position, options, { ...more, ...(sendsBefore && { sendsBefore }) })))
+      store.append(compactEvent(position, time, input(), seen))
+  }
+
+  function start(result: NodeStep): void {
+    const { kept } = options
+    if (file) for (const line of [file.header(), file.start(time, result, kept)]) record?.(line)
+    seen = []
+    toStore(() => ({ kind: 'start', ...(kept && { kept: encodeKept(stack, kept) }) }))
+  }
+
+  return {
+    beginStep,
+    step: (outside, result) => {
+      if (outside.input.kind === 'start') return start(result)
+      if (file) {
+        rotate?.(() => file.resumption(host.configured()))
+        record?.(file.step(time, outside, result, seen))
+      }
+      toStore(() => encodeInput(stack, outside))
+    },
+    configure: input => {
+      // It may come amid the effects of a step, so their observations wait for the next one.
+      time = traceTime()
+      seen = []
+      if (file) record?.(file.configure(time, input))
+      toStore(() => input)
+    },
+    stop: () => {
+      beginStep()
+      if (file) record?.(file.stop(time, seen))
+      toStore(() => ({ kind: 'stop' }))
+    },
+  }
+}
