@@ -220,6 +220,8 @@ export type TStmt =
       readonly site: number | undefined
       readonly condition: TExpr
       readonly reason?: string
+      /** The guard is the `await` of its handler. */
+      readonly awaits?: true
     })
   | (Typed & { readonly kind: 'ignore'; readonly reason: string })
   | (Typed & {

@@ -30,7 +30,11 @@ const models = Object.entries(worlds).flatMap(([world, clauses]) =>
   ),
 )
 
-/** Small models for choices, ordered links, pauses, initial states, `inFlight` and liveness under each form of fairness. */
+const awaiting = Object.entries({ ...worlds, Stream: 'links stream  timers early <= 0' })
+  .filter(([world]) => world !== 'Initially')
+  .map(([world, clauses]) => `model Turnstile${world} of Turnstile { world { ${clauses} } }`)
+
+/** Small models for `await`, choices, ordered links, pauses, initial states, `inFlight` and liveness under each form of fairness. */
 export const smallWorlds: Source = {
   module: 'models/worlds-for-tlc',
   file: 'conformance/suites/tla/worlds.ts',
@@ -101,5 +105,35 @@ model Table {
   always eventually awake for n in nodes: not n.paused
 }
 ${models.join('\n')}
+
+message Visitor(rank: int)
+
+machine Usher {
+  durable { admitted: int = 0 }
+  state { invited: bool = false }
+  timer opening = 1s
+  on start { arm opening }
+  on opening {
+    if self == 1 and admitted == 0 {
+      send Visitor(rank: 2) to 2
+      send Visitor(rank: 1) to 2
+    }
+    admitted := oneOf({ 1, 2 })
+  }
+  on Visitor(rank) await rank <= admitted {
+    when not invited else "one visitor is enough"
+    invited := true
+    emit Raised(amount: rank)
+  }
+}
+stack Ushers = Usher
+
+model Turnstile {
+  nodes 2 of Ushers
+  world { links datagram }
+  fair weak deliver, timers
+  eventually visited: 2.invited
+}
+${awaiting.join('\n')}
 `,
 }

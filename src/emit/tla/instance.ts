@@ -1,5 +1,5 @@
 import type { AnyMachine, Input, MachineState, Named, NodeId } from '../../core/machine.ts'
-import { chooses as hasChoices, type Node, type NodeState } from '../../core/stack.ts'
+import { awaits, chooses as hasChoices, type Node, type NodeState } from '../../core/stack.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
 
 /** The input of the translation: a type-checked model with configured nodes and enumerated operator commands. */
@@ -53,6 +53,8 @@ export interface Features {
   readonly pauses: boolean
   /** A step may have several results. */
   readonly chooses: boolean
+  /** A handler has an `await`. */
+  readonly defers: boolean
   readonly monitors: boolean
   /** The finite, non-zero budgets of faults and operator commands, by name. */
   readonly budgets: ReadonlyMap<string, number>
@@ -96,7 +98,8 @@ export function featuresOf({ model, nodes }: ModelInstance): Features {
     ...(monitors ? ['monitor', 'failed'] : []),
   ]
   const [kills, chooses] = [model.world.kills === true, nodes.some(one => hasChoices(one.stack))]
-  return { links, views, downs, kills, parts, cuts, pauses, chooses, monitors, budgets, variables }
+  const defers = nodes.some(one => awaits(one.stack))
+  return { links, views, downs, kills, parts, cuts, pauses, chooses, defers, monitors, budgets, variables }
 }
 
 /** Binds `r` to the result of a step or, with choices, to any of its results. */

@@ -11,6 +11,7 @@ export function linkOperators(world: TWorld, features: Features, losesWithin: bo
   return [
     inboxOperators[links === 'fifo' ? 'stream' : links],
     sendOperators,
+    ...(features.defers ? [deferred(features)] : []),
     ...busyOperator,
     stepped(features),
     ...actions,
@@ -55,9 +56,22 @@ Receiving(n, letter) ==
   IN IF takers = <<>> THEN Assert(FALSE, <<"no machine of the stack handles this input", letter>>)
      ELSE Stepping(n, node[n], Waiting(takers, input))`
 
-function busy({ pauses }: Features): string {
+function deferred({ chooses }: Features): string {
+  return `\\* The message stays in flight, because the \`await\` of its handler is false.
+IsDeferred(n, letter) ==
+  LET takers == TakesMessage(n, letter.message.kind)
+      input == [is |-> "message", body |-> letter.message, from |-> letter.from]
+  IN /\\ Up(n) /\\ takers # <<>>
+     /\\ "deferred" \\in DOMAIN PartOf(n, Head(takers), node[n][Head(takers)], input${chooses ? ', <<>>' : ''})`
+}
+
+function deliverable({ defers }: Features): string {
+  return `Reaches(letter.from, n)${defers ? ' /\\ ~IsDeferred(n, letter)' : ''}`
+}
+
+function busy(features: Features): string {
   return `\\* Something could be delivered right now.
-Busy == \\E n \\in Nodes${pauses ? ' \\ paused' : ''} : \\E letter \\in Choices(inbox[n]) : Reaches(letter.from, n)`
+Busy == \\E n \\in Nodes${features.pauses ? ' \\ paused' : ''} : \\E letter \\in Choices(inbox[n]) : ${deliverable(features)}`
 }
 
 /** Each message that a node can receive next. */
@@ -81,7 +95,7 @@ export function steppedVariables(features: Features): string[] {
 
 function deliveries(features: Features, unlimitedDuplication: boolean): Action[] {
   const isRunning = features.kills || features.pauses ? `n \\in ${running(features)} /\\ ` : ''
-  const bounds = `${isRunning}Reaches(letter.from, n) /\\ ${withResult('Receiving(n, letter)', features)}`
+  const bounds = `${isRunning}${deliverable(features)} /\\ ${withResult('Receiving(n, letter)', features)}`
   const primed = steppedVariables(features)
   const keep = spendBudget('duplicating', features)
   const rest = unlimitedDuplication ? 'inbox' : '[inbox EXCEPT ![n] = TakeOut(@, letter)]'

@@ -94,6 +94,7 @@ Work(self, config, state) ==
   Refuse: {
     text: '\\* A guard left the handler, or the input is ignored here.\nRefuse(w) == [w EXCEPT !.refused = TRUE]',
   },
+  Defer: { text: '\\* The `await` of the handler is false.\nDefer(w) == [deferred |-> TRUE] @@ w' },
   Asserted: { text: 'Asserted(w, name, holds) == IF holds THEN w ELSE [w EXCEPT !.failed = @ \\cup {name}]' },
   Choose: {
     text: `\\* A step follows the values in \`picks\`. At the first choice beyond them it notes the options in \`open\`, and takes any.

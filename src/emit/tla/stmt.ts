@@ -73,7 +73,11 @@ function statement(stmt: TStmt, scope: Scope, then: Continuation, body: Body): C
       return loop(stmt, scope, then, body)
     case 'when': {
       const left = body.of === 'handler' && stmt.site !== undefined ? refused(scope) : body.end(scope)
-      return guarded(expr(stmt.condition, scope), left, then.code(scope))
+      return guarded(
+        expr(stmt.condition, scope),
+        stmt.awaits ? call(scope.module, 'Defer', left) : left,
+        then.code(scope),
+      )
     }
     case 'ignore':
       return body.of === 'handler' ? withStep(refused(scope), scope, then) : then.code(scope)

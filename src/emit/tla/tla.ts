@@ -5,7 +5,6 @@
  * `Spec`, and `properties` the invariants and temporal formulas.
  */
 
-import { awaits } from '../../core/stack.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { type Features, featuresOf, type ModelInstance } from './instance.ts'
 import { machineOperators } from './machine.ts'
@@ -25,7 +24,6 @@ export interface TlaModule extends Properties {
 /** Translates a model, or lists the constructs that prevent its translation. */
 export function emitTla(instance: ModelInstance): TlaModule | { readonly refused: readonly string[] } {
   const refused = unsupportedFeatures(instance.model)
-  if (instance.nodes.some(one => awaits(one.stack))) refused.push('messages that wait (`await`)')
   if (refused.length > 0) return { refused }
   try {
     return translate(instance)

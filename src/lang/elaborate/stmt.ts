@@ -94,6 +94,7 @@ function elaborateStmt(scope: Scope, stmt: Stmt): CheckedStmt {
         site: number,
         condition,
         ...(stmt.reason !== undefined && { reason: stmt.reason }),
+        ...(stmt.awaits && { awaits: true }),
         span,
       })
     }
