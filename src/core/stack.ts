@@ -70,11 +70,16 @@ export function chooses({ machines }: Stack): boolean {
   return machines.some(one => one.choosesAt !== undefined)
 }
 
-/** Explains why a stack runs only in the model checker: a real network does not hold messages back, and a trace records no choices. */
+/** If an `await` refused the input of a step, explains that. Such a step must be discarded: its message stays in flight. */
+export function whyDeferred({ machines }: Stack, { parts }: NodeStep): string | undefined {
+  // Only one machine of a stack may handle a message that can wait.
+  const part = parts[0]
+  const site = part?.refused?.site === undefined ? undefined : machines[part.machine]?.sites[part.refused.site]
+  return site?.awaits && `the message must wait, because \`await ${site.text}\` (${site.file}:${site.line}) is false`
+}
+
+/** Explains why a stack runs only in the model checker: a trace records no choices. */
 export function whyCheckerOnly({ machines }: Stack): string | undefined {
-  const site = machines.flatMap(one => one.sites).find(one => one.awaits)
-  if (site)
-    return `\`await\` (${site.file}:${site.line}) works only in the model checker: to run the machine, keep the message in its state`
   const at = machines.find(one => one.choosesAt !== undefined)?.choosesAt
   return (
     at &&

@@ -61,6 +61,7 @@ export function runScenario(scenario: TScenario, link: Link): ScenarioResult {
   const sim = createSim({
     nodes,
     seed,
+    linkRules: world,
     world: world.views ? { kind: 'views', signals: world.views } : { kind: 'links', links: calmLinks },
     ...(world.gone && { gone: world.gone.name }),
     ...(link.record && { record: link.record }),

@@ -1,9 +1,10 @@
 import type { Named, NodeId } from '../core/machine.ts'
 import { random } from '../core/random.ts'
-import { hears, initialState, type Node, type NodeState, type NodeStep } from '../core/stack.ts'
+import { awaits, hears, initialState, type Node, type NodeState, type NodeStep } from '../core/stack.ts'
 import { createHost, type Host } from '../runtime/host/host.ts'
 import type { Ports } from '../runtime/host/ports.ts'
 import { emits } from '../runtime/host/signals.ts'
+import { Inbox, type LinkRules } from '../runtime/model/inbox.ts'
 import type { ViewSignals } from '../runtime/model/ring-views.ts'
 import type { Codec } from '../runtime/ring/codec.ts'
 import { type SimClock, simClock } from './sim-clock.ts'
@@ -22,6 +23,8 @@ export interface SimOptions {
     | { readonly kind: 'links'; readonly links: Links }
     | { readonly kind: 'carried'; readonly send: (from: NodeId, to: NodeId, message: Named) => void }
     | { readonly kind: 'views'; readonly signals: ViewSignals }
+  /** The links of the model, for messages that `await` defers. The default is reliable datagrams. */
+  readonly linkRules?: LinkRules
   /** A node whose stack emits this signal goes down at once. */
   readonly gone?: string
   /** With a codec, messages are encoded and decoded, as between real nodes. */
@@ -64,6 +67,10 @@ export interface Sim {
   /** As `at`, but after a delay on the clock of the node. */
   readonly after: (node: NodeId, ms: number, act: () => void) => () => void
   readonly deliver: (from: NodeId, to: NodeId, message: Named) => void
+  /** Delivers the notice of a broken connection, after its deferred messages. */
+  readonly notify: (from: NodeId, to: NodeId, notice: Named) => void
+  /** Loses the messages of a link that `await` has deferred. */
+  readonly dropDeferred: (from: NodeId, to: NodeId) => void
   /** Stops a node cleanly, which the last line of its trace records. */
   readonly stop: (node: NodeId) => void
   /** Crashes a node between two steps, or within the next one: that step saves its state, but its messages are lost. */
@@ -82,6 +89,8 @@ export interface Sim {
 interface SimNode {
   readonly node: Node
   host: Host | undefined
+  /** Only a stack with `await` has one. It survives a reboot, like other messages in flight. */
+  inbox?: Inbox
   stored: NodeState | undefined
   incarnations: number
   shutdowns: number
@@ -111,7 +120,7 @@ export function createSim(options: SimOptions): Sim {
   const now = (node: NodeId) => clock.now() * rate(node)
   const after: Sim['after'] = (node, ms, act) => schedule(node, clock.now() + ms / rate(node), act)
   const deliver: Sim['deliver'] = (from, to, message) =>
-    whenRunning(simNode(to), () => simNode(to).host?.deliver(from, message))
+    whenRunning(simNode(to), () => (simNode(to).inbox ?? simNode(to).host)?.deliver(from, message))
 
   const net =
     options.world.kind === 'links'
@@ -138,7 +147,26 @@ export function createSim(options: SimOptions): Sim {
 
   function whenRunning(at: SimNode, act: () => void): void {
     if (at.waiting) at.waiting.push(act)
-    else afterStep(act())
+    else afterInput(at, act())
+  }
+
+  /** Completes an input of one node, and handles the deferred messages that it has enabled. */
+  function afterInput<T>(at: SimNode, result: T): T {
+    do afterStep(result)
+    while (!at.waiting && at.inbox?.takeNext())
+    return result
+  }
+
+  function inboxOf(at: SimNode): Inbox {
+    return new Inbox({
+      links: options.linkRules ?? { transport: 'datagram', lossy: 0 },
+      host: () => at.host,
+      after: (ms, act) => after(at.node.self, ms, act),
+      halt: why => {
+        halted ??= { node: at.node.self, why }
+        at.host?.stop(false)
+      },
+    })
   }
 
   /** Runs after any input: delivers the multicasts to the views, and takes down the nodes that crashed or left. */
@@ -180,6 +208,7 @@ export function createSim(options: SimOptions): Sim {
   }
 
   function down(at: SimNode, orderly = false): void {
+    at.inbox?.drop()
     end(at, orderly)
     views?.settle()
   }
@@ -198,11 +227,15 @@ export function createSim(options: SimOptions): Sim {
     for (const node of nodes) {
       const at = simNode(node)
       if (at.host) throw new Error(`node ${node} is up`)
+      // An empty input makes the new incarnation try the messages that have survived.
+      if (at.inbox) after(node, 0, () => undefined)
+      else if (awaits(at.node.stack)) at.inbox = inboxOf(at)
       at.host = createHost(at.node, portsOf(at), {
         incarnation: at.incarnations++,
         ...(at.stored && { kept: at.stored }),
         ...(options.model !== undefined && { model: options.model }),
         changes: true,
+        onDeferred: at.inbox?.onDeferred,
         onHalt: why => {
           halted ??= { node, why }
         },
@@ -221,6 +254,11 @@ export function createSim(options: SimOptions): Sim {
     at: schedule,
     after,
     deliver,
+    notify: (from, to, notice) => {
+      const at = simNode(to)
+      whenRunning(at, () => (at.inbox ? at.inbox.notify(from, notice) : at.host?.sendSignal(notice)))
+    },
+    dropDeferred: (from, to) => simNode(to).inbox?.drop(from),
     startTogether,
     state: node => simNode(node).host?.state() ?? initialState(simNode(node).node, simNode(node).stored),
     halted: () => halted,
@@ -248,8 +286,8 @@ export function createSim(options: SimOptions): Sim {
       at.waiting = undefined
       for (const act of waiting) whenRunning(at, act)
     },
-    signal: (node, signal) => afterStep(simNode(node).host?.sendSignal(signal) ?? false),
-    fire: (node, machine, timer) => afterStep(simNode(node).host?.fire(machine, timer) ?? false),
+    signal: (node, signal) => afterInput(simNode(node), simNode(node).host?.sendSignal(signal) ?? false),
+    fire: (node, machine, timer) => afterInput(simNode(node), simNode(node).host?.fire(machine, timer) ?? false),
     reconnected: () => views?.settle(),
     run: ms => clock.run(clock.now() + ms, () => halted !== undefined),
   }

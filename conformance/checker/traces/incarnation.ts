@@ -1,5 +1,13 @@
 import { Breach, type Named, type NodeId } from '../../../src/core/machine.ts'
-import { initialState, type Node, type NodeState, type NodeStep, nodeStep, takers } from '../../../src/core/stack.ts'
+import {
+  initialState,
+  type Node,
+  type NodeState,
+  type NodeStep,
+  nodeStep,
+  takers,
+  whyDeferred,
+} from '../../../src/core/stack.ts'
 import { reconfigured } from '../../../src/trace/configure.ts'
 import { digester } from '../../../src/trace/digest.ts'
 import { effectsText } from '../../../src/trace/effects.ts'
@@ -126,6 +134,8 @@ export function beginIncarnation(
       if (!(error instanceof Breach)) throw error
       return { ok: false, path: ['input'], why: `runtime error in the spec at ${error.message}` }
     }
+    const deferred = whyDeferred(node.stack, result)
+    if (deferred) return { ok: false, path: ['input'], why: deferred }
     if (event.digest !== digest(result.state) || !effectsMatch(event, result)) {
       const explanation = explain(configured, state, outside, event)
       const { why, path, expected, found } = explanation

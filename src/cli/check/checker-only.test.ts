@@ -12,10 +12,10 @@ async function outside({ head = '', world = '', part = '', act = 'settle' }) {
     message Ping
     signal Setup(n: int)
     machine M {
-      state { ready: bool = false }
+      state { ready: bool = false  pinged: bool = false }
       on start { send Ping to self }
       on Setup(n) { ready := n > 0 }
-      on Ping ${head} { ready := true }
+      on Ping ${head} { pinged := true }
     }
     stack S = M
     model A { nodes 1 of S world { links datagram ${world} } ${part} }
@@ -34,12 +34,16 @@ async function outside({ head = '', world = '', part = '', act = 'settle' }) {
 }
 
 test.each([
-  ['await', { head: 'await ready' }],
   ['initially', { world: 'initially Setup(n in 0 .. 1)' }],
   ['inFlight', { part: 'always few: size(inFlight(Ping)) < 2', act: 'expect size(inFlight(Ping)) < 2' }],
 ])('outside the model checker %s is refused by name', async (word, spec) => {
   const named = expect.stringContaining(`\`${word}\``)
-  expect(await outside(spec)).toEqual({ simulated: named, exported: word === 'await' ? named : '', played: named })
+  expect(await outside(spec)).toEqual({ simulated: named, exported: '', played: named })
+})
+
+test('await is simulated, exported and played', async () => {
+  const act = 'settle  expect not 1.pinged  run Setup(n: 1) at 1  expect 1.pinged'
+  expect(await outside({ head: 'await ready', act })).toEqual({ simulated: '', exported: '', played: '' })
 })
 
 test('no deadlock is refused in simulated time and left out of TLA+', async () => {

@@ -12,6 +12,7 @@ import {
   nodeStep,
   takers,
   whyCheckerOnly,
+  whyDeferred,
 } from '../../core/stack.ts'
 import { key, same, type Value } from '../../core/value.ts'
 import { encodeConfigure, reconfigured } from '../../trace/configure.ts'
@@ -64,6 +65,8 @@ interface HostOptions {
   /** The name of the model that the trace should be checked against, for the trace's header. */
   readonly model?: string
   readonly onHalt: (why: Error) => void
+  /** Called instead of a step if `await` defers the message. The caller must deliver it again later. */
+  readonly onDeferred?: ((readsTimer: boolean) => void) | undefined
 }
 
 /**
@@ -109,6 +112,10 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     const { input, machine } = outside
     try {
       const result = nodeStep(configured, state, input, { machine, left, before })
+      if (options.onDeferred && whyDeferred(node.stack, result)) {
+        options.onDeferred(timerReadings.splice(0).length > 0)
+        return
+      }
       if (trace) write(trace, withTimerReadings(outside), result)
       if (timerReadings.length > 0) timerReadings = []
       state = result.state

@@ -17,9 +17,11 @@ export class EffectQueue {
   #scheduled = false
   #yielding = false
   readonly #failed: (thrown: unknown) => void
+  readonly #takeDeferred: () => boolean
 
-  /** `failed` receives the errors of queued effects. */
-  constructor(failed: (thrown: unknown) => void) {
+  /** `failed` receives the errors of queued effects. `takeDeferred` handles one deferred message, and returns whether it could. */
+  constructor(failed: (thrown: unknown) => void, takeDeferred: () => boolean = () => false) {
+    this.#takeDeferred = takeDeferred
     this.#failed = failed
   }
 
@@ -39,7 +41,15 @@ export class EffectQueue {
   /** Handles a message, a timer or a connection notice once the pending effects are done. */
   input(task: Task): void {
     if (this.#scheduled && !this.#yielding) this.#inputs.push(task)
-    else task()
+    else {
+      task()
+      this.retry()
+    }
+  }
+
+  /** Handles the deferred messages that a step has enabled. They wait for pending effects, but go before other inputs. */
+  retry(): void {
+    while (!this.#scheduled || this.#yielding) if (!this.#takeDeferred()) return
   }
 
   clear(): void {
@@ -71,9 +81,11 @@ export class EffectQueue {
       this.#effects = []
       this.#done = 0
       this.#steps = 0
-      const input = this.#inputs.shift()
-      this.#scheduled = input !== undefined
-      input?.()
+      if (!this.#takeDeferred()) {
+        const input = this.#inputs.shift()
+        this.#scheduled = input !== undefined
+        input?.()
+      }
     }
     if (this.#scheduled) this.#afterPromises()
   }
@@ -90,7 +102,8 @@ export class EffectQueue {
     this.#effects = this.#effects.slice(this.#done)
     this.#done = 0
     this.#yielding = true
-    for (const input of this.#inputs.splice(0)) input()
+    this.retry()
+    for (const input of this.#inputs.splice(0)) this.input(input)
     setImmediate(() => {
       this.#yielding = false
       this.#steps = 0

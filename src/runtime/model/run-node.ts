@@ -1,13 +1,14 @@
 /*
  * Runs a user's model on real nodes (`muster run`). `model.ts` loads the model, `app.ts` hosts the application, `network/` carries
- * the messages, and `effect-queue.ts` orders the effects. For a model with views, `ring-views.ts` adds a Totem ring.
+ * the messages, `inbox.ts` holds those that `await` defers, and `effect-queue.ts` orders the effects.
+ * For a model with views, `ring-views.ts` adds a Totem ring.
  */
 
 import { randomInt } from 'node:crypto'
 import path from 'node:path'
 import type { Named, NodeId } from '../../core/machine.ts'
 import { random } from '../../core/random.ts'
-import { type Node, type NodeStep, takers } from '../../core/stack.ts'
+import { awaits, type Node, type NodeStep, takers } from '../../core/stack.ts'
 import { rec } from '../../core/value.ts'
 import { projectRoot } from '../../specs/project.ts'
 import { createHost, type Host } from '../host/host.ts'
@@ -19,6 +20,7 @@ import { openTrace, type TraceFile } from '../host/trace-file.ts'
 import { type App, type AppHost, type AppNode, hostApp } from './app.ts'
 import { EffectQueue } from './effect-queue.ts'
 import { messageOf, SetupError } from './errors.ts'
+import { Inbox } from './inbox.ts'
 import { activate, type Linked, type Model, nodeOf } from './model.ts'
 import { type AddressOptions, addressText, resolveNodes } from './network/addresses.ts'
 import { type Network, openNetwork } from './network/network.ts'
@@ -67,7 +69,7 @@ export async function runNode<Of extends Model>(model: Of, options: RunOptions<N
     log,
     codec: world.views ? ringCodec : linked.codec,
     deliver: (from, message) => incarnation.deliver(from, message),
-    lost: peer => world.notice && incarnation.notify(signalOf(world.notice, [peer])),
+    lost: peer => incarnation.lost(peer),
   })
   try {
     incarnation = new Incarnation(linked, node, network, options)
@@ -104,7 +106,11 @@ export class Incarnation {
   readonly #model: Linked
   readonly #network: Network
   readonly #app: AppHost
-  readonly #queue = new EffectQueue(thrown => this.#fail(thrown))
+  readonly #inbox: Inbox | undefined
+  readonly #queue = new EffectQueue(
+    thrown => this.#fail(thrown),
+    () => this.#inbox?.takeNext() ?? false,
+  )
   readonly #trace: TraceFile | undefined
   readonly #random = random(randomInt(2 ** 47))
   #settle: (closed: Promise<void>) => void = () => {}
@@ -126,7 +132,13 @@ export class Incarnation {
           for (const signal of signalsFromRing(views, step)) this.notify(signal)
         },
       })
-    }
+    } else if (awaits(node.stack))
+      this.#inbox = new Inbox({
+        links: model.closed.world,
+        host: () => this.host,
+        after: (ms, act) => after(ms, () => this.#queue.input(act)),
+        halt: why => this.#end(why),
+      })
     // Open the trace first: opening the store counts an incarnation, which must appear in the trace.
     this.#trace = options.trace === undefined ? undefined : openTrace(options.trace)
     try {
@@ -161,8 +173,19 @@ export class Incarnation {
   deliver(from: NodeId, message: Named): boolean {
     const host = this.ring ?? this.host
     if (takers(host.node.stack, { kind: 'message', from, message }).length === 0) return false
-    this.#queue.input(() => host.deliver(from, message))
+    this.#queue.input(() => (this.#inbox ?? host).deliver(from, message))
     return true
+  }
+
+  /** Reports a broken connection. It loses the deferred messages of a stream only if a fault of the model can do so. */
+  lost(peer: NodeId): void {
+    const { transport, notice, kills, faults } = this.#model.closed.world
+    this.#queue.input(() => {
+      if (transport === 'stream' && (kills || faults.cuts + faults.partitions > 0)) this.#inbox?.drop(peer)
+      if (!notice) return
+      if (this.#inbox) this.#inbox.notify(peer, signalOf(notice, [peer]))
+      else this.host.sendSignal(signalOf(notice, [peer]))
+    })
   }
 
   /** Queues a signal that does not come from the application. */
@@ -187,6 +210,7 @@ export class Incarnation {
         model: this.#model.name,
         ...(kept.state && { kept: kept.state }),
         onHalt: why => this.#end(why),
+        onDeferred: this.#inbox?.onDeferred,
       },
     )
   }
@@ -196,6 +220,7 @@ export class Incarnation {
     this.host.sendSignal(signal)
     const halted = this.host.halted()
     if (halted) throw halted
+    this.#queue.retry()
   }
 
   #observe(step: NodeStep): void {

@@ -95,7 +95,7 @@ export class Links {
     const { notice } = this.#model.world
     if (notice && this.#sim.up(link.to))
       this.#sim.at(link.to, this.#arrival(link, this.#usual), () =>
-        this.#sim.signal(link.to, signalOf(notice, [link.from])),
+        this.#sim.notify(link.from, link.to, signalOf(notice, [link.from])),
       )
   }
 
@@ -108,5 +108,6 @@ export class Links {
     for (const recall of link.flying) recall()
     link.flying.clear()
     link.held.length = 0
+    this.#sim.dropDeferred(link.from, link.to)
   }
 }

@@ -71,6 +71,7 @@ export class Run {
       nodes: closed.nodes,
       seed: options.seed,
       model: closed.name,
+      linkRules: closed.world,
       world: network
         ? { kind: 'links', links: network }
         : views

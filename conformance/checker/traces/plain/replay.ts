@@ -1,5 +1,13 @@
 import { Breach, type Named, type Remaining } from '../../../../src/core/machine.ts'
-import { armed, initialState, type Node, type NodeState, type NodeStep, nodeStep } from '../../../../src/core/stack.ts'
+import {
+  armed,
+  initialState,
+  type Node,
+  type NodeState,
+  type NodeStep,
+  nodeStep,
+  whyDeferred,
+} from '../../../../src/core/stack.ts'
 import { same } from '../../../../src/core/value.ts'
 import { show } from '../../../../src/explore/model/difference.ts'
 import type { OutsideInput } from '../../../../src/trace/events.ts'
@@ -198,6 +206,8 @@ function stepOf(
   }
   try {
     const made = nodeStep(node, state, input, { machine, left: ask })
+    const deferred = whyDeferred(node.stack, made)
+    if (deferred) return { why: deferred }
     return { made, action: input.kind === 'start' ? action : { ...action, input: { ...input, left } } }
   } catch (error) {
     if (!(error instanceof Breach)) throw error
