@@ -68,7 +68,7 @@ const mayImport: Record<string, readonly string[]> = {
   'runtime/satellites': [...running, 'runtime/ipc', 'runtime/resources'],
   'runtime/resources': [...running, 'policy'],
   'runtime/model': [...groups, 'lang', 'explore', 'specs'],
-  launch: [...running, ...services, 'simulate'],
+  launch: [...running, ...services, 'policy', 'simulate'],
   api: ['simulate', 'runtime/model'],
   specs: [...language, 'formats', 'gen', 'trace'],
   search: [...language, 'explore', 'report', 'specs'],

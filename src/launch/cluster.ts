@@ -1,21 +1,26 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { isIPv4 } from 'node:net'
 import path from 'node:path'
+import type { Cluster } from '../../gen/cluster/messages.ts'
 import type { NodeId } from '../core/machine.ts'
 import type { CorosyncConf } from '../formats/corosync-conf.ts'
 import { printCorosyncConf } from '../formats/print-conf.ts'
 import { controlPath } from '../runtime/control/control.ts'
 import type { Status } from '../runtime/control/event-log.ts'
 import { sleep } from '../runtime/host/timer.ts'
+import { createJournal, readJournal } from '../runtime/resources/agents/trial-journal.ts'
 import type { ResourcesStatus } from '../runtime/resources/status.ts'
 import { printFaults, type ScriptedFault, scriptCommand } from '../simulate/fault-script.ts'
+import { activeNow, checkJournal } from './journal.ts'
 import { reservePort } from './ports.ts'
-import { answerOf, type NodeProcess, nodeProcess } from './processes.ts'
+import { answerOf, type NodeProcess, nodeProcess, Timeout } from './processes.ts'
+import { checkRecovery, isSettled, type Observation } from './recovery.ts'
 import { until } from './until.ts'
+import type { Verdict } from './verdict.ts'
 
 export interface ClusterOptions {
   readonly conf: CorosyncConf
-  /** The fault script. The run ends at `stop`, or three seconds after the last fault. */
+  /** The fault script, whose times count from the first full ring. It ends at `stop`, or three seconds after the last fault. */
   readonly acts: readonly ScriptedFault[]
   readonly seed: number
   /** Receives the configuration, the fault script, and a trace and a state folder for each node. */
@@ -23,9 +28,11 @@ export interface ClusterOptions {
   /** Further arguments for each node. */
   readonly more?: readonly string[]
   /** The nodes run the resources of this CIB, and start again when they are fenced. */
-  readonly cib?: string
+  readonly cib?: { readonly file: string; readonly cluster: Cluster }
   /** Milliseconds that the start of a node may take. */
   readonly startLimit?: number
+  /** Milliseconds that the recovery may take after the script. */
+  readonly recoveryLimit?: number
   /** Starts clients once the nodes are up. The function that it returns ends them before the nodes stop. */
   readonly beside?: (nodes: readonly RunningNode[]) => () => Promise<void>
   readonly progress: (line: string) => void
@@ -41,12 +48,16 @@ interface RunningNode {
 export interface ClusterRun {
   readonly nodes: readonly { readonly id: NodeId; readonly address: string }[]
   readonly port: number
-  /** The final status of each node that was up at the end. */
+  /** The final status of each node that was up and not paused at the end. */
   readonly statuses: readonly Status[]
   /** The final placement of the resources, if the nodes have a CIB. */
   readonly resources?: ResourcesStatus
   /** All nodes are up in one ring, and agree on its quorum. */
   readonly settled: boolean
+  /** Whether the rings and resources recovered as far as the remaining faults permit. */
+  readonly recovery: Verdict
+  /** Whether the agents' journal shows no resource active too often. Absent without a CIB. */
+  readonly journal?: Verdict
   readonly traces: readonly string[]
   /** A message for each unexpected exit of a node. */
   readonly surprises: readonly string[]
@@ -55,6 +66,8 @@ export interface ClusterRun {
 
 /** Milliseconds that a node may take to stop if it must stop its resources first. */
 const resourceStopLimit = 30_000
+/** Milliseconds that the first ring and the recovery may take beyond the timeouts of the ring. A busy machine is slow. */
+const patience = 60_000
 
 /** Starts all nodes of a configuration on loopback, injects the faults and stops the nodes. May reject with a `Timeout`. */
 export async function runProcesses(options: ClusterOptions): Promise<ClusterRun> {
@@ -66,6 +79,11 @@ export async function runProcesses(options: ClusterOptions): Promise<ClusterRun>
   writeFileSync(path.join(folder, 'faults.txt'), printFaults(acts))
   const trace = (id: NodeId) => path.join(folder, `node-${id}.jsonl`)
   const home = (id: NodeId) => path.join(folder, `node-${id}`)
+  if (options.cib)
+    createJournal(
+      folder,
+      conf.nodes.map(({ id }) => home(id)),
+    )
   const cuts: Cuts = { groups: [], oneway: [], applied: new Map() }
   const nodes: readonly NodeProcess[] = conf.nodes.map(({ id }) =>
     nodeProcess({
@@ -74,25 +92,30 @@ export async function runProcesses(options: ClusterOptions): Promise<ClusterRun>
       folder: home(id),
       trace: trace(id),
       log: progress,
-      more: [...more, ...(options.cib === undefined ? [] : ['--cib', options.cib])],
+      more: [...more, ...(options.cib === undefined ? [] : ['--cib', options.cib.file])],
       seed: (options.seed * 1000 + id) % 2 ** 31,
       ...(options.startLimit !== undefined && { startLimit: options.startLimit }),
       ...(options.cib !== undefined && { stopLimit: resourceStopLimit, rebooted: () => void restoreCuts(id) }),
     }),
   )
   const began = performance.now()
+  const cluster: RunningCluster = { nodes, cuts, killed: new Set(), paused: new Set(), progress }
   const restoreCuts = (id: NodeId) => {
-    cuts.applied.delete(id)
-    return applyCuts({ nodes, cuts, began, progress }, [id])
+    cuts.applied.set(id, 'unknown')
+    return applyCuts(cluster, [id])
   }
   let end: (() => Promise<void>) | undefined
   try {
     await Promise.all(nodes.map(node => node.start()))
     end = options.beside?.(nodes.map(({ id }) => ({ id, socket: controlPath(home(id)) })))
-    await injectAll(acts, { nodes, cuts, began, progress })
-    const statuses = await statusesOf(nodes, cuts)
-    const asked = options.cib === undefined ? undefined : nodes.find(node => node.up())
-    const resources = (asked && (await answerOf(asked, { do: 'resources' }))) as ResourcesStatus | undefined
+    const ringTime = 3 * (conf.totem.token + conf.totem.consensus)
+    await firstRing(nodes, patience + ringTime)
+    progress('0.0 s: all nodes are in one ring')
+    await injectAll(acts, cluster)
+    const last = await awaitRecovery(cluster, options, options.recoveryLimit ?? patience + ringTime)
+    const { statuses, recovery } = last
+    const views = [...last.resources.values()]
+    const resources = views.find(one => one.quorate) ?? views[0]
     await end?.()
     await Promise.all(nodes.map(node => node.stop()))
     return {
@@ -101,6 +124,8 @@ export async function runProcesses(options: ClusterOptions): Promise<ClusterRun>
       statuses,
       ...(resources && { resources }),
       settled: isSettled(statuses, nodes.length),
+      recovery,
+      ...(options.cib && { journal: checkJournal(readJournal(folder), options.cib.cluster.cib) }),
       traces: conf.nodes.map(({ id }) => trace(id)),
       surprises: nodes.flatMap(node => node.surprises()),
       milliseconds: Math.round(performance.now() - began),
@@ -111,15 +136,51 @@ export async function runProcesses(options: ClusterOptions): Promise<ClusterRun>
   }
 }
 
-/** Milliseconds that a fully repaired cluster may take to form its ring, which is slow on a busy machine. */
-const settleTimeout = 10_000
+/** Waits for the first ring of all nodes. */
+async function firstRing(nodes: readonly NodeProcess[], limit: number): Promise<void> {
+  const isFull = async (): Promise<boolean> =>
+    nodes.some(node => node.surprises().length > 0) || isSettled((await observe(nodes, false)).statuses, nodes.length)
+  if (!(await until(isFull, limit, 50))) throw new Timeout(`the nodes formed no full ring within ${limit / 1000} s`)
+}
 
-async function statusesOf(nodes: readonly NodeProcess[], cuts: Cuts): Promise<readonly Status[]> {
-  const healthy = nodes.every(node => node.up()) && cuts.groups.length + cuts.oneway.length === 0
-  const statusOf = async (node: NodeProcess): Promise<Status> =>
-    (await answerOf(node, { do: 'status' })) as unknown as Status
-  const observe = (): Promise<Status[]> => Promise.all(nodes.filter(node => node.up()).map(statusOf))
-  return until(observe, settleTimeout, 100, all => !healthy || isSettled(all, nodes.length))
+/** Polls until the cluster has recovered as far as the remaining faults permit, or until the limit. */
+async function awaitRecovery(
+  cluster: RunningCluster,
+  { cib, folder }: ClusterOptions,
+  limit: number,
+): Promise<Observation & { readonly recovery: Verdict }> {
+  const { nodes, cuts, killed, paused } = cluster
+  const look = async (): Promise<Observation & { readonly recovery: Verdict; readonly final: boolean }> => {
+    await applyCuts(cluster)
+    const awake = nodes.filter(node => !killed.has(node.id) && !(node.up() && paused.has(node.pid())))
+    const running = awake.filter(node => node.surprises().length === 0)
+    const seen = await observe(running, cib !== undefined)
+    const remaining = { running: running.map(node => node.id), groups: cuts.groups, oneway: cuts.oneway }
+    const resources = cib && { cluster: cib.cluster, active: activeNow(readJournal(folder)) }
+    return { ...seen, ...checkRecovery(remaining, seen, resources) }
+  }
+  const last = await until(look, limit, 250, one => one.final)
+  if (last.timeout && last.recovery.verdict === 'violated') throw last.timeout
+  return last
+}
+
+/** Asks the nodes that are up for their status. */
+async function observe(nodes: readonly NodeProcess[], withResources: boolean): Promise<Observation> {
+  const statuses: Status[] = []
+  const resources = new Map<NodeId, ResourcesStatus>()
+  let timeout: Timeout | undefined
+  for (const node of nodes.filter(one => one.up())) {
+    try {
+      const status = (await answerOf(node, { do: 'status' })) as unknown as Status
+      if (withResources)
+        resources.set(node.id, (await answerOf(node, { do: 'resources' })) as unknown as ResourcesStatus)
+      statuses.push(status)
+    } catch (error) {
+      if (!(error instanceof Timeout)) throw error
+      timeout = error
+    }
+  }
+  return { statuses, resources, ...(timeout && { timeout }) }
 }
 
 interface Cuts {
@@ -132,12 +193,16 @@ interface Cuts {
 interface RunningCluster {
   readonly nodes: readonly NodeProcess[]
   readonly cuts: Cuts
-  readonly began: number
+  /** The nodes that the script has killed, and not started again. */
+  readonly killed: Set<NodeId>
+  /** The pids of paused nodes. A node that is fenced meanwhile runs again under another pid. */
+  readonly paused: Set<number | undefined>
   readonly progress: (line: string) => void
 }
 
 async function injectAll(acts: readonly ScriptedFault[], cluster: RunningCluster): Promise<void> {
-  const waiting = (time: number) => sleep(Math.max(0, cluster.began + time - performance.now()))
+  const began = performance.now()
+  const waiting = (time: number) => sleep(Math.max(0, began + time - performance.now()))
   for (const fault of acts) {
     await waiting(fault.at)
     cluster.progress(`${(fault.at / 1000).toFixed(1)} s: ${scriptCommand(fault)}`)
@@ -151,18 +216,28 @@ async function inject(fault: ScriptedFault, cluster: RunningCluster): Promise<vo
   const { cuts } = cluster
   switch (fault.kind) {
     case 'kill':
+      for (const id of fault.nodes) cluster.killed.add(id)
       await Promise.all(chosen(cluster, fault.nodes).map(node => node.kill()))
       return
     case 'start':
-      for (const id of fault.nodes) cuts.applied.delete(id)
+      for (const node of chosen(cluster, fault.nodes)) {
+        cluster.killed.delete(node.id)
+        if (!node.up()) cuts.applied.delete(node.id)
+      }
       await Promise.all(chosen(cluster, fault.nodes).map(node => node.start()))
       return applyCuts(cluster, fault.nodes)
     case 'pause':
-      for (const node of chosen(cluster, fault.nodes)) node.pause()
+      for (const node of chosen(cluster, fault.nodes)) {
+        node.pause()
+        cluster.paused.add(node.pid())
+      }
       return
     case 'resume':
-      for (const node of chosen(cluster, fault.nodes)) node.resume()
-      return
+      for (const node of chosen(cluster, fault.nodes)) {
+        node.resume()
+        cluster.paused.delete(node.pid())
+      }
+      return applyCuts(cluster, fault.nodes)
     case 'cut':
       cuts.groups = fault.groups
       return applyCuts(cluster)
@@ -178,10 +253,10 @@ async function inject(fault: ScriptedFault, cluster: RunningCluster): Promise<vo
   }
 }
 
-/** Sends each node the peers whose packets it must drop. A paused node applies them when it resumes. */
-async function applyCuts({ nodes, cuts }: RunningCluster, only?: readonly NodeId[]): Promise<void> {
+/** Sends each node the peers whose packets it must drop. A paused node gets them when it resumes. */
+async function applyCuts({ nodes, cuts, paused }: RunningCluster, only?: readonly NodeId[]): Promise<void> {
   const block = (id: NodeId) => cuts.groups.findIndex(group => group.includes(id))
-  const targets = nodes.filter(node => node.up() && only?.includes(node.id) !== false)
+  const targets = nodes.filter(node => node.up() && !paused.has(node.pid()) && only?.includes(node.id) !== false)
   const apply = async (node: NodeProcess): Promise<void> => {
     const others = nodes.map(one => one.id).filter(id => id !== node.id && block(id) !== block(node.id))
     const blocked = cuts.oneway.filter(one => one.to === node.id).map(one => one.from)
@@ -193,8 +268,10 @@ async function applyCuts({ nodes, cuts }: RunningCluster, only?: readonly NodeId
     if (others.length > 0) await node.ask({ do: 'cut', nodes: others })
     if (blocked.length > 0) await node.ask({ do: 'cut', nodes: blocked, direction: 'in' })
   }
-  // A node that does not reply in time is paused or has died. The run continues without its reply.
-  await Promise.all(targets.map(node => Promise.race([apply(node).catch(() => undefined), pause(500)])))
+  // A node that does not reply in time is slow or has died. The run continues, and the next call sends its cuts again.
+  await Promise.all(
+    targets.map(node => Promise.race([apply(node).catch(() => cuts.applied.set(node.id, 'unknown')), pause(500)])),
+  )
 }
 
 function pause(ms: number): Promise<void> {
@@ -203,17 +280,6 @@ function pause(ms: number): Promise<void> {
 
 function chosen({ nodes }: RunningCluster, ids: readonly NodeId[]): NodeProcess[] {
   return nodes.filter(node => ids.includes(node.id))
-}
-
-function isSettled(statuses: readonly Status[], nodes: number): boolean {
-  const [first] = statuses
-  const agrees = (one: Status) =>
-    one.phase === 'Operational' &&
-    one.ring === first?.ring &&
-    one.quorate === first?.quorate &&
-    one.totalVotes === first?.totalVotes &&
-    one.members?.length === nodes
-  return statuses.length === nodes && statuses.every(agrees)
 }
 
 /** Moves a cluster to loopback addresses and a free port. */

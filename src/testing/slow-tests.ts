@@ -18,6 +18,7 @@ export const slowTests: readonly string[] = [
   'src/advise/corosync/recommend.test.ts',
   'src/cli/check/conf.test.ts',
   'src/cli/check/matrix.test.ts',
+  'src/cli/cluster/verdicts.test.ts',
   'src/cli/evidence.test.ts',
   'src/cli/node/network.test.ts',
   'src/cli/resources/configure/configure.test.ts',

@@ -11,11 +11,13 @@ import { shellWord } from '../../core/shell.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { type ClusterRun, type ClusterOptions as RunOptions, runProcesses } from '../../launch/cluster.ts'
 import { Timeout } from '../../launch/processes.ts'
+import { verdictText } from '../../launch/verdict.ts'
 import { makeTrustedFolder } from '../../os/trust.ts'
 import { standingLabels } from '../../report/status-text.ts'
 import { ignoredOptions } from '../../runtime/control/configure.ts'
 import type { ViewStatus } from '../../runtime/groups/view-status.ts'
 import { groupNameError } from '../../runtime/protocol/request.ts'
+import { journalName } from '../../runtime/resources/agents/trial-journal.ts'
 import { printFaults, randomFaults, readFaults, type ScriptedFault } from '../../simulate/fault-script.ts'
 import { longestViewGroup } from '../../specs/externs/view-messages.ts'
 import { loadSpecs, shippedFolder } from '../../specs/load.ts'
@@ -37,6 +39,8 @@ export interface ClusterOptions {
   readonly cib?: string
   /** The time limit for starting a node, in milliseconds; the default is 30 s. */
   readonly startLimit?: number
+  /** The time limit for the recovery after the script, in milliseconds. */
+  readonly recoveryLimit?: number
   readonly json?: boolean
 }
 
@@ -59,7 +63,7 @@ type ClusterResult =
 
 const misuse = 4
 
-/** Exit codes: 0 the traces conform, 1 they do not or a node exited unexpectedly, 2 undetermined or timed out, 4 misuse. */
+/** Exit codes: 0 no check failed, 1 the traces, the journal or the recovery are wrong or a node exited unexpectedly, 2 undetermined or timed out, 4 misuse. */
 export async function run(options: ClusterOptions): Promise<number> {
   const result = await runCluster(options, line => process.stderr.write(`${line}\n`))
   if (options.json) process.stdout.write(`${JSON.stringify({ version: 1, ...result }, null, 2)}\n`)
@@ -76,7 +80,9 @@ export async function run(options: ClusterOptions): Promise<number> {
 }
 
 function exitCode(result: ClusterResult & { readonly kind: 'ran' }): number {
-  return result.run.surprises.length > 0 ? 1 : exitCodes[result.judgement.judgement]
+  const { surprises, journal, recovery } = result.run
+  const isViolated = [journal, recovery].some(one => one?.verdict === 'violated')
+  return surprises.length > 0 || isViolated ? 1 : exitCodes[result.judgement.judgement]
 }
 
 /** Runs all nodes of a corosync.conf on this machine, injects faults, and checks the recorded traces against the specs. */
@@ -105,7 +111,8 @@ async function runCluster(options: ClusterOptions, progress: (line: string) => v
     folder: directory,
     progress,
     ...(options.views !== undefined && withViews(options.views, progress)),
-    ...(options.cib !== undefined && { cib: options.cib }),
+    ...(options.cib !== undefined && cib?.cluster && { cib: { file: options.cib, cluster: cib.cluster } }),
+    ...(options.recoveryLimit !== undefined && { recoveryLimit: options.recoveryLimit }),
     ...(options.startLimit !== undefined && { startLimit: options.startLimit }),
   }).catch((error: unknown) => {
     if (error instanceof Timeout) return error
@@ -178,7 +185,8 @@ function prepareFolder(wanted: string | undefined): string | { readonly wrong: s
   if (found.length > 0 && !found.includes(markerFile))
     return { wrong: `${wanted} is neither empty nor from an earlier run` }
   for (const name of found)
-    if (/^node-[0-9]+(\.jsonl)?$/.test(name)) rmSync(path.join(folder, name), { recursive: true })
+    if (/^node-[0-9]+(\.jsonl)?$/.test(name) || name === journalName)
+      rmSync(path.join(folder, name), { recursive: true })
   writeFileSync(path.join(folder, markerFile), 'Left by muster cluster; the next run in this folder replaces it.\n')
   return folder
 }
@@ -210,5 +218,7 @@ function printResult(result: ClusterResult & { readonly kind: 'ran' }): string {
     ...ran.surprises.map(one => `${one}\n`),
     `recorded in ${result.directory}; reproduce: ${result.repeat}\n`,
     report(judgement),
+    ran.journal ? verdictText("agents' journal", ran.journal) : '',
+    verdictText('recovery', ran.recovery),
   ].join('')
 }

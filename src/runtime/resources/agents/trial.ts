@@ -4,6 +4,7 @@ import path from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { makeTrustedFolder } from '../../../os/trust.ts'
 import { hasExited } from './process-identity.ts'
+import { appendToJournal } from './trial-journal.ts'
 
 /**
  * The resource agent `ocf:muster:Trial`: a dummy resource that only records whether it is running, and when it started and stopped. It
@@ -140,6 +141,10 @@ async function change(to: 'start' | 'stop'): Promise<void> {
   if (nodeIdentity !== '' && hasExited(nodeIdentity)) throw new Failure(generic, 'its node has ended')
   if (wanted) writeFileSync(state, nodeIdentity)
   else rmSync(state, { force: true })
+  if (env.MUSTER_STATE) {
+    const sharesState = state === env.OCF_RESKEY_state
+    appendToJournal(env.MUSTER_STATE, { node, instance, action: to, process: nodeIdentity, sharesState })
+  }
   // Each line is appended by a single write, so nodes can share a journal.
   if (journal) appendFileSync(journal, `${new Date().toISOString()} ${node} ${instance} ${to}\n`)
 }
