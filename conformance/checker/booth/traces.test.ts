@@ -23,8 +23,9 @@ const text = 'site = 10.0.0.1\nsite = 10.0.0.2\narbitrator = 10.0.0.3\nticket = 
 const conf = readBoothConf(text, 'booth.conf').conf as BoothConf
 const ids = conf.members.map(one => one.id as number)
 
-/** The owner falls silent, and `ms` later the others' timers make the second site take over. The wire carries whole seconds. */
-function takenOver(ms: number, fate: 'paused' | 'killed'): string {
+/** The owner falls silent, and `ms` later the others' timers make the second site take over. The wire carries whole seconds.
+ * Unless the run is `timed`, it counts as simulated, so that its timers may fire early. */
+function takenOver(ms: number, fate: 'paused' | 'killed', timed = false): string {
   const lines: string[][] = ids.map(() => [])
   const flight: (() => void)[] = []
   let now = 0
@@ -41,7 +42,7 @@ function takenOver(ms: number, fate: 'paused' | 'killed'): string {
     return createHost(
       made.node,
       { ...ports, record: line => lines[i]?.push(line) },
-      { incarnation: 0, changes: true, onHalt: idle },
+      { incarnation: 0, changes: true, onHalt: idle, ...(!timed && { model: 'MemberRecorded' }) },
     )
   }) as [Host, Host, Host]
   const settle = (): void => {
@@ -66,4 +67,8 @@ function takenOver(ms: number, fate: 'paused' | 'killed'): string {
 test.each(['paused', 'killed'] as const)('the grant of an owner that is %s counts until its lease ends', fate => {
   expect(takenOver(660_000, fate)).not.toMatch(/rejected|undetermined/)
   expect(takenOver(500_000, fate)).toMatch(/rejected.* of node 10\.0\.0\.2.*\n.*oneOwner/)
+})
+
+test('a lease that ends early is rejected at its timer', () => {
+  expect(takenOver(500_000, 'killed', true)).toMatch(/the timer expires fired early.* at least 660000 ms/)
 })

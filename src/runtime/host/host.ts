@@ -13,6 +13,7 @@ import {
   nodeStep,
   takers,
   whyCheckerOnly,
+  whyDeferred,
 } from '../../core/stack.ts'
 import { key, type Value } from '../../core/value.ts'
 import { encodeConfigure, reconfigured } from '../../trace/configure.ts'
@@ -65,6 +66,8 @@ interface HostOptions {
   /** The name of the model that the trace should be checked against, for the trace's header. */
   readonly model?: string
   readonly onHalt: (why: Error) => void
+  /** Called instead of a step if `await` defers the message. The caller must deliver it again later. */
+  readonly onDeferred?: ((readsTimer: boolean) => void) | undefined
 }
 
 /**
@@ -114,6 +117,10 @@ export function createHost(node: Node, ports: Ports, options: HostOptions): Host
     try {
       trace?.beginStep()
       const result = nodeStep(configured, state, input, { machine, left, before })
+      if (options.onDeferred && whyDeferred(node.stack, result)) {
+        options.onDeferred(timerReadings.splice(0).length > 0)
+        return
+      }
       trace?.step(withTimerReadings(outside), result)
       if (timerReadings.length > 0) timerReadings = []
       state = result.state

@@ -35,14 +35,15 @@ export function recordingOf(
   const file = record && recorder(host.configured(), host.state(), options)
   let index = 0
   let time = 0
-  let seen: readonly Observation[] = []
+  /** A message that has to wait begins a step that is not recorded, so observations may carry over. */
+  let pending: readonly Observation[] = []
 
   function beginStep(): void {
     time = traceTime()
-    if (witness) seen = witness.take()
+    if (witness) pending = pending.concat(witness.take())
   }
 
-  function toStore(input: () => TraceInput): void {
+  function toStore(input: () => TraceInput, seen: readonly Observation[] = []): void {
     const position = { node: host.configured(), index: index++, state: host.state() }
     const sendsBefore = host.sendsBefore()
     if (store?.admits(time, more => compactHeader(position, options, { ...more, ...(sendsBefore && { sendsBefore }) })))
@@ -52,31 +53,31 @@ export function recordingOf(
   function start(result: NodeStep): void {
     const { kept } = options
     if (file) for (const line of [file.header(), file.start(time, result, kept)]) record?.(line)
-    seen = []
     toStore(() => ({ kind: 'start', ...(kept && { kept: encodeKept(stack, kept) }) }))
   }
 
   return {
     beginStep,
     step: (outside, result) => {
+      const seen = pending
+      pending = []
       if (outside.input.kind === 'start') return start(result)
       if (file) {
         rotate?.(() => file.resumption(host.configured()))
         record?.(file.step(time, outside, result, seen))
       }
-      toStore(() => encodeInput(stack, outside))
+      toStore(() => encodeInput(stack, outside), seen)
     },
     configure: input => {
       // It may come amid the effects of a step, so their observations wait for the next one.
       time = traceTime()
-      seen = []
       if (file) record?.(file.configure(time, input))
       toStore(() => input)
     },
     stop: () => {
       beginStep()
-      if (file) record?.(file.stop(time, seen))
-      toStore(() => ({ kind: 'stop' }))
+      if (file) record?.(file.stop(time, pending))
+      toStore(() => ({ kind: 'stop' }), pending)
     },
   }
 }
