@@ -16,6 +16,7 @@ import {
   indices,
   keepPairs,
   last,
+  meets,
   pairs,
   put,
   size,
@@ -134,7 +135,7 @@ import {
  * - Commit drops a multicast of the ring being formed, which no member can have sent yet. corosync stores it with the old ring's.
  * - Unless `answersStaleJoins` is set, two kinds of join get no answer, because the answers can livelock
  * (src/docs/check/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
- * but predates its ring.
+ * but predates its ring. For the same reason, a node whose Recovery is interrupted drops accusations that the sender has dropped.
  */
 
 const file = 'spec/totem/evs.mu'
@@ -839,11 +840,15 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
 
 /** spec/totem/evs/gather.mu:112 */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
-  const { state } = x
+  const { config, state } = x
   state.heardSeq = x.wrote(188, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
   if (!x.asked(189, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(189)
   restoreOldRing(x)
+  if (x.asked(190, meets(without(theirs, accused), state.failed) && !config.answersStaleJoins)) {
+    state.proc = x.wrote(191, toSet(state.joining))
+    state.failed = x.wrote(192, emptySet<NodeId>())
+  }
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
 }
@@ -852,10 +857,10 @@ function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, 
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
-  if (!x.asked(190, same(toSet(c.members), candidates(x)))) return x.refuse(190)
-  if (!x.asked(191, c.ring.seq > state.ring.seq)) return x.refuse(191) // an old commit token
+  if (!x.asked(193, same(toSet(c.members), candidates(x)))) return x.refuse(193)
+  if (!x.asked(194, c.ring.seq > state.ring.seq)) return x.refuse(194) // an old commit token
   // the commit token is not on its first rotation
-  if (!x.asked(192, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(192)
+  if (!x.asked(195, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(195)
   enterCommit(x, c)
 }
 
@@ -867,9 +872,9 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(193, c.ring.seq === state.ring.seq)) return x.refuse(193) // it belongs to another ring
+  if (!x.asked(196, c.ring.seq === state.ring.seq)) return x.refuse(196) // it belongs to another ring
   // the commit token lacks entries
-  if (!x.asked(194, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(194)
+  if (!x.asked(197, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(197)
   enterRecovery(x, c)
 }
 
@@ -880,11 +885,11 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
   // only the representative starts the ring token, and once
-  if (!x.asked(195, isRep(x) && !state.originated)) return x.refuse(195)
-  state.originated = x.wrote(196, true)
-  state.flagged = x.wrote(197, size(state.owed) !== 0)
+  if (!x.asked(198, isRep(x) && !state.originated)) return x.refuse(198)
+  state.originated = x.wrote(199, true)
+  state.flagged = x.wrote(200, size(state.owed) !== 0)
   state.saved = x.wrote(
-    198,
+    201,
     Ringing$({
       kind: 'Ringing',
       token: Token$({
@@ -1202,7 +1207,7 @@ function consensusExpired(x: EvsWork): void {
 
 /**
  * Records that the sender agrees, or merges its sets into this node's, or ignores the join. The routine may enter Commit, but a
- * caller in Commit or Recovery enters Gather afterwards regardless. (spec/totem/evs/gather.mu:123)
+ * caller in Commit or Recovery enters Gather afterwards regardless. (spec/totem/evs/gather.mu:128)
  */
 function processJoin(
   x: EvsWork,
@@ -1225,7 +1230,7 @@ function processJoin(
     } else {
       if (!x.asked(62, size(candidates(x)) !== 0)) return // no candidate is left
       // the lowest candidate starts the ring
-      if (!x.asked(63, self === min(candidates(x), 'spec/totem/evs/gather.mu:134:22'))) return
+      if (!x.asked(63, self === min(candidates(x), 'spec/totem/evs/gather.mu:139:22'))) return
       startCommit(x)
     }
   } else {
@@ -1620,21 +1625,21 @@ const sites: readonly Site[] = [
   /* 52 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 83, column: 8, text: 'candidates() subset consensus' },
   /* 53 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 84, column: 7, text: 'consensus := { self }', field: 'consensus' },
   /* 54 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 87, column: 7, text: 'failed := failed + (proc - consensus)', field: 'failed' },
-  /* 55 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 124, column: 8, text: 'theirs == proc and accused == failed' },
-  /* 56 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 125, column: 10, text: 'not leaving' },
-  /* 57 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 125, column: 24, text: 'consensus := consensus + { peer }', field: 'consensus' },
-  /* 58 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 126, column: 12, text: 'candidates() subset consensus', reason: 'others have yet to agree' },
-  /* 59 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 127, column: 10, text: 'failedToReceive' },
-  /* 60 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 129, column: 9, text: 'proc := { self }', field: 'proc' },
-  /* 61 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 130, column: 9, text: 'failed := {}', field: 'failed' },
-  /* 62 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 133, column: 14, text: 'candidates() != {}', reason: 'no candidate is left' },
-  /* 63 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 134, column: 14, text: 'self == min(candidates())', reason: 'the lowest candidate starts the ring' },
-  /* 64 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 138, column: 12, text: 'not (theirs subset proc and accused subset failed)', reason: 'the join adds nothing to this node\'s sets' },
-  /* 65 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 139, column: 12, text: 'peer not in failed', reason: 'it has failed' },
-  /* 66 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 142, column: 12, text: 'isCurrent or config.answersStaleJoins', reason: 'the join lists this node as failed but predates its ring' },
-  /* 67 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 146, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
-  /* 68 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 147, column: 7, text: 'proc := proc + theirs', field: 'proc' },
-  /* 69 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 148, column: 7, text: 'failed := failed + more', field: 'failed' },
+  /* 55 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 129, column: 8, text: 'theirs == proc and accused == failed' },
+  /* 56 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 130, column: 10, text: 'not leaving' },
+  /* 57 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 130, column: 24, text: 'consensus := consensus + { peer }', field: 'consensus' },
+  /* 58 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 131, column: 12, text: 'candidates() subset consensus', reason: 'others have yet to agree' },
+  /* 59 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 132, column: 10, text: 'failedToReceive' },
+  /* 60 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 134, column: 9, text: 'proc := { self }', field: 'proc' },
+  /* 61 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 135, column: 9, text: 'failed := {}', field: 'failed' },
+  /* 62 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 138, column: 14, text: 'candidates() != {}', reason: 'no candidate is left' },
+  /* 63 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 139, column: 14, text: 'self == min(candidates())', reason: 'the lowest candidate starts the ring' },
+  /* 64 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 143, column: 12, text: 'not (theirs subset proc and accused subset failed)', reason: 'the join adds nothing to this node\'s sets' },
+  /* 65 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 144, column: 12, text: 'peer not in failed', reason: 'it has failed' },
+  /* 66 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 147, column: 12, text: 'isCurrent or config.answersStaleJoins', reason: 'the join lists this node as failed but predates its ring' },
+  /* 67 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 151, column: 12, text: 'tells or config.answersStaleJoins', reason: 'whom it accuses is no news, as it was not of our ring' },
+  /* 68 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 152, column: 7, text: 'proc := proc + theirs', field: 'proc' },
+  /* 69 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 153, column: 7, text: 'failed := failed + more', field: 'failed' },
   /* 70 */ { kind: 'if', file: 'spec/totem/evs/commit.mu', line: 20, column: 8, text: 'not oldSaved' },
   /* 71 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 21, column: 7, text: 'oldRing := ring', field: 'oldRing' },
   /* 72 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 22, column: 7, text: 'oldSaved := true', field: 'oldSaved' },
@@ -1755,15 +1760,18 @@ const sites: readonly Site[] = [
   /* 187 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
   /* 188 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
   /* 189 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 190 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 191 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 192 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 193 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 194 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 195 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 196 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
-  /* 197 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
-  /* 198 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 190 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 118, column: 8, text: 'theirs - accused meets failed and not config.answersStaleJoins' },
+  /* 191 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 119, column: 7, text: 'proc := toSet(joining)', field: 'proc' },
+  /* 192 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 120, column: 7, text: 'failed := {}', field: 'failed' },
+  /* 193 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 194 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 195 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 196 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 197 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 198 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 199 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
+  /* 200 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 201 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {
@@ -1835,7 +1843,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: '24f6b98a7f15158d6fb53225666208d0b9b9b080e19780984caf5b5eddd0b02a',
+  hash: '5a2f3ed5833bd08bdd118d4c5cb04766218d53f0a952db99f9a99e519af1112f',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,

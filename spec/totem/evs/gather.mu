@@ -114,6 +114,11 @@ part of Evs {
     when peer in joining and ringSeq >= ring.seq else "the join is stale or its sender is not in the ring being formed"
     // This comes first: if the join leads to Commit, the node's entry must describe the old ring, not the interrupted one.
     restoreOldRing()
+    // The sender has installed the ring, and has since heard from a node that was left out. An accusation would repeat the old split.
+    if theirs - accused meets failed and not config.answersStaleJoins {
+      proc := toSet(joining)
+      failed := {}
+    }
     processJoin(peer, theirs, accused, ringSeq, leaving)
     enterGather(JoinInRecovery)
   }

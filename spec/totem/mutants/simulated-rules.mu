@@ -3,6 +3,7 @@
 
 use totem/evs: Evs
 use totem/models/evs: Evs2Late
+use totem/models/evs-interrupted: InterruptedInstall
 use totem/models/simulated: Deaf, Drizzle
 use totem/models/simulated-rules: Reboots, OneCut, Deaths, Asks
 
@@ -57,4 +58,10 @@ mutant ActsOnOldTokens of Evs on Drizzle {
     }
     when`
   caught by inLine
+}
+
+/// A node whose Recovery is interrupted spreads its old accusations again, so two rings never merge.
+mutant KeepsAccusations of Evs on InterruptedInstall {
+  change `meets failed and not` to `meets failed and`
+  caught by forgives
 }

@@ -7,6 +7,7 @@ use totem/scenarios/token-rules: formed, foreign, idle, note
 
 const all: set<Node> = { 1, 2, 3 }
 const proposal: Join = Join(proc: all, failed: {}, ringSeq: 1, leaving: false)
+const accusing: Join = proposal with { failed: { 3 } }
 
 fn booted(n: Node): Entry = Entry(oldRing: Ring(rep: n, seq: 1), aru: 0, delivered: 0, received: true)
 
@@ -235,4 +236,19 @@ scenario "a member flags the old messages that it has yet to send" on ScriptedRi
   forge regrouped with { ring: foreign, hop: 3, entries: [lacking, lacking], index: 2 } from 1 to 2
   forge withoutThree with { ringSeq: foreign.seq } from 1 to 2
   expect 2.phase == Gather and 2.aru == 1 and 2.high == 4
+}
+
+scenario "a node in Recovery drops its accusations once a member has installed the ring and dropped its own" on ScriptedRepresentative {
+  forge proposal from 2 to 1
+  forge proposal with { failed: { 1 } } from 3 to 1
+  forge accusing from 2 to 1
+  forge commitAt(2) with { ring: 1.ring, members: [1, 2] } from 2 to 1
+  expect 1.phase == Recovery and 1.failed == { 3 }
+  forge accusing with { ringSeq: 5 } from 2 to 1
+  expect 1.phase == Gather and 1.failed == { 3 }
+  forge accusing with { ringSeq: 5 } from 2 to 1
+  forge commitAt(2) with { ring: 1.ring, members: [1, 2] } from 2 to 1
+  expect 1.phase == Recovery
+  forge proposal with { ringSeq: 1.ring.seq } from 2 to 1
+  expect 1.phase == Gather and 1.proc == all and 1.failed == {}
 }
