@@ -276,6 +276,24 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
       result2 = alter(result2, { failed: union(result2.failed, setOf<Defect>([defect])) })
     } else if (job.task !== 'migrate_to') {
       result2 = alter(result2, { at: applySuccess(cluster, h, known, survey) })
+      if (job.task === 'reload-agent') {
+        for (const n of indices(cluster.cib.nodes).items) {
+          result2 = alter(result2, {
+            at: alter(result2.at, {
+              cib: alter(result2.at.cib, {
+                nodes: replaceAt(
+                  result2.at.cib.nodes,
+                  n,
+                  alter(itemAt(result2.at.cib.nodes, n, '137:15'), {
+                    promotions: itemAt(cluster.cib.nodes, n, '137:57').promotions,
+                  }),
+                  '137:15',
+                ),
+              }),
+            }),
+          })
+        }
+      }
       if (job.task === 'migrate_from' && has(result2.reloadsDue, job.name)) {
         result2 = alter(result2, { at: storeHistory(result2.at, h, withReloadDue(historyAt(result2.at, h), known)) })
       }
@@ -309,7 +327,7 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:158)
+ * (spec/survival/reaction.mu:164)
  */
 export function taskOf(job: Job): string {
   return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
@@ -317,7 +335,7 @@ export function taskOf(job: Job): string {
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:161)
+ * (spec/survival/reaction.mu:167)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -347,30 +365,30 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:179) */
+/** A node's operation history. (spec/survival/reaction.mu:185) */
 export function historyAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '179:74'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '185:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:182) */
+/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:188) */
 export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:186)
+ * (spec/survival/reaction.mu:192)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '187:14')
+  const node = itemAt(cluster2.cib.nodes, h, '193:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '188:3',
+        '194:3',
       ),
     }),
   })
@@ -379,7 +397,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:194)
+ * anonymous clones too. (spec/survival/reaction.mu:200)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -393,29 +411,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:204)
+ * (spec/survival/reaction.mu:210)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '206:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '212:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '208:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '214:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '212:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '218:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:216 */
+/** spec/survival/reaction.mu:222 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -424,11 +442,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '218:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '224:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '217:3',
+        '223:3',
       ),
     }),
   })
@@ -437,7 +455,7 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:225)
+ * (spec/survival/reaction.mu:231)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
@@ -465,7 +483,7 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
-/** spec/survival/reaction.mu:241 */
+/** spec/survival/reaction.mu:247 */
 export function isReloadDue(history: History): boolean {
   return history.changedSinceStart === 'Reloadable' ||
     history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')
@@ -473,7 +491,7 @@ export function isReloadDue(history: History): boolean {
 
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:246)
+ * (spec/survival/reaction.mu:252)
  */
 export function keepingReload(own: Own, job: Job): Own {
   const history = historyOf(own, job)
@@ -483,11 +501,11 @@ export function keepingReload(own: Own, job: Job): Own {
   return withReloadDue(own, job)
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:255) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:261) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '257:16')
+    const node = itemAt(cluster2.cib.nodes, h, '263:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -495,7 +513,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '259:7',
+            '265:7',
           ),
         }),
       })
@@ -506,7 +524,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:265)
+ * (spec/survival/reaction.mu:271)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -515,9 +533,9 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '266:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '272:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '268:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '274:14').promotions.items.filter(
               p => p.name !== job.name ||
                 p.number !== job.number ||
                 p.score < 0 ||
@@ -525,7 +543,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
             ),
           ),
         }),
-        '266:3',
+        '272:3',
       ),
     }),
   })
@@ -535,7 +553,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:277)
+ * (spec/survival/reaction.mu:283)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -546,13 +564,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '280:14',
+      '286:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '282:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '288:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '283:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '289:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -560,13 +578,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '284:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '290:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '285:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '291:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '284:7',
+            '290:7',
           ),
         }),
       })
@@ -578,7 +596,7 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:294)
+ * (spec/survival/reaction.mu:300)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
   const fatal = job.task === 'stop' ||
@@ -594,11 +612,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '301:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '307:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:305 */
+/** spec/survival/reaction.mu:311 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

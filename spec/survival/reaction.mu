@@ -130,6 +130,12 @@ fn applyAction(inout result: TransitionResult, action: StepCommand, survey: Surv
         result.failed := result.failed + { defect }
       } else if job.task != "migrate_to" {
         result.cluster := applySuccess(cluster, h, known, survey)
+        // A running instance has whatever promotion score its agent gives it.
+        if job.task == "reload-agent" {
+          for n in indices(
+            cluster.cib.nodes
+          ) { result.cluster.cib.nodes[n].promotions := cluster.cib.nodes[n].promotions }
+        }
         if job.task == "migrate_from" and job.name in result.reloadsDue {
           result.cluster := storeHistory(result.cluster, h, withReloadDue(historyAt(result.cluster, h), known))
         }

@@ -174,3 +174,11 @@ test('a resource with a reloadable change migrates live, and reloads on its targ
   )
   expect(log.match(/start of guest done/g)).toHaveLength(1)
 })
+
+test('a reload gives no promotion score to an instance that has none', async () => {
+  const standby: Fault = { at: 10_000, kind: 'standby', on: ['a1'], ms: 20_000 }
+  const unscored = cib.replace(/<nvpair id="s[23]".*?>/g, '').replace(/(id="db".*?type=)"Service"/, '$1"Reloading"')
+  const { violation, log } = await play([standby, edit(18_000, 'reconfigure', 'db')], predict, unscored)
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/predicts: Reload db on [a23, ]+\n/)
+})
