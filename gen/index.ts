@@ -186,6 +186,8 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Promises: () => import('./totem/models/envelope.ts').then(one => one.Promises),
   Patience: () => import('./totem/models/envelope.ts').then(one => one.Patience),
   Insistent: () => import('./totem/models/envelope.ts').then(one => one.Insistent),
+  Accuser: () => import('./totem/models/evs-interrupted.ts').then(one => one.Accuser),
+  HastyMember: () => import('./totem/models/evs-interrupted.ts').then(one => one.HastyMember),
   Talker: () => import('./totem/models/evs-order.ts').then(one => one.Talker),
   ExtendedSynchrony: () => import('./totem/models/evs-order.ts').then(one => one.ExtendedSynchrony),
   LateTalker: () => import('./totem/models/evs-order.ts').then(one => one.LateTalker),

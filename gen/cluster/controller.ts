@@ -4139,7 +4139,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '9ff75c9669b9d55830f729eff2f04b738d8fb9e96acd17c21b0f514075b10c86',
+  hash: '19ec072af26e69ec544070c96262d0e408ac102d3ef1622c62b891d4ffc82b52',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

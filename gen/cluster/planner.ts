@@ -15,6 +15,7 @@ import {
   size,
   subset,
   toSet,
+  union,
   valuesOf,
   without,
 } from '../../src/core/ops.ts'
@@ -246,9 +247,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
     transition,
     graph,
     deferred: emptySet<number>(),
-    doubted: size(input2.doubted) === 0
-      ? emptySet<string>()
-      : intersect(input2.doubted, setOf<string>(cib.resources.items.map(r => r.name))),
+    doubted: lastingDoubts(input2, work),
     locks: input2.locks,
   })
   const clearings = clearingsDue(graph, input2, work)
@@ -313,12 +312,30 @@ export function planTransition(input2: PlanInput): TransitionPlan {
   return alter(plan, { begins: true })
 }
 
-/** spec/cluster/planner.mu:139 */
+/**
+ * A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
+ * (spec/cluster/planner.mu:140)
+ */
+export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string> {
+  if (size(input2.doubted) === 0) {
+    return emptySet<string>()
+  }
+  const configured = intersect(input2.doubted, setOf<string>(input2.cluster.cib.resources.items.map(r => r.name)))
+  if (input2.protocol < gateProtocol) {
+    return configured
+  }
+  if (work.hosts.items.some(node => node.unclean)) {
+    return input2.doubted
+  }
+  return union(configured, intersect(input2.doubted, keysOf(input2.memory.unverified)))
+}
+
+/** spec/cluster/planner.mu:148 */
 export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
   return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
 }
 
-/** spec/cluster/planner.mu:143 */
+/** spec/cluster/planner.mu:152 */
 export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   let cib2: Cib = cib
   if (!input2.urgent) {
@@ -328,9 +345,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '154:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '163:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '155:37'), history), '155:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '164:37'), history), '164:5'),
     })
   }
   if (input2.protocol < gateProtocol) {
@@ -343,7 +360,7 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   return cib2
 }
 
-/** The fail counts to clear before anything else. (spec/cluster/planner.mu:169) */
+/** The fail counts to clear before anything else. (spec/cluster/planner.mu:178) */
 export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
@@ -354,7 +371,7 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
 
 /**
  * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
- * (spec/cluster/planner.mu:176)
+ * (spec/cluster/planner.mu:185)
  */
 export function afterProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -364,7 +381,7 @@ export function afterProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap
 
 /**
  * Removes the steps that have to wait for an event, and the orderings that would never be met.
- * (spec/cluster/planner.mu:181)
+ * (spec/cluster/planner.mu:190)
  */
 export function possibleSteps(
   steps: SortedMap<number, Step>,
@@ -389,7 +406,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:197) */
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:206) */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -412,13 +429,13 @@ export function informedSteps(
   return steps2
 }
 
-/** spec/cluster/planner.mu:213 */
+/** spec/cluster/planner.mu:222 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:216 */
+/** spec/cluster/planner.mu:225 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -441,7 +458,7 @@ export function secureMigrations(
 
 /**
  * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:238)
+ * (spec/cluster/planner.mu:247)
  */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
@@ -472,7 +489,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:259 */
+/** spec/cluster/planner.mu:268 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

@@ -98,7 +98,7 @@ fn planTransition(input: PlanInput): TransitionPlan {
     transition: transition,
     graph: graph,
     deferred: {},
-    doubted: if input.doubted == {} then {} else input.doubted & { r.name for r in cib.resources },
+    doubted: lastingDoubts(input, work),
     locks: input.locks
   )
 
@@ -134,6 +134,15 @@ fn planTransition(input: PlanInput): TransitionPlan {
     plan.replans := append(plan.replans, ReplanAfterActions("the graph still observes a shutdown lock that has ended"))
   }
   return plan with { begins: true }
+}
+
+/// A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
+fn lastingDoubts(input: PlanInput, work: SchedulerState): set<text> {
+  if input.doubted == {} { return {} }
+  let configured = input.doubted & { r.name for r in input.cluster.cib.resources }
+  if input.protocol < gateProtocol { return configured }
+  if exists node in work.nodes: node.unclean { return input.doubted }
+  return configured + input.doubted & keys(input.memory.unverified)
 }
 
 fn hostsAmong(cluster: Cluster, nodes: set<Node>): set<int> = toSet(values(cluster.hosts & nodes))

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'a90fa5bd6b9a141f0ff58a6009e3a3e2522ce6e41535e82261101c56a2ed5057',
+  hash: '3569a5cc422bc5692c0b8f2cb44b46278bddc76b913a103b1ee584bb8bfd9f1b',
   config: settings.fields,
   phases: [],
   state: rules.state,

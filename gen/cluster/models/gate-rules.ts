@@ -554,7 +554,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '74cda9626f7b78c25eb85880afaac0c06839637ba5e7326112495680ab2e0fe4',
+  hash: '3cecbc557c093ff82d43cbf083a2e5a97b3412b40fe7b0c9e5fedc5a46e1638d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -20,6 +20,8 @@ import { List, type Rec, type SortedSet, maker, mapOf, setOf } from '../../../sr
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { activeRecordAfter, usesRecordedCall } from '../../cluster/agent-calls.ts'
 import {
+  type Ask,
+  AskShape,
   type Cluster,
   type CompareParameters,
   CompareParametersShape,
@@ -27,6 +29,7 @@ import {
   EndedShape,
   type Execute,
   ExecuteShape,
+  type Order,
   type ParametersCompared,
   ParametersComparedShape,
   type Planned,
@@ -74,6 +77,9 @@ export type GuestResult = Rec & {
  */
 export type Evacuate = Rec & { readonly kind: 'Evacuate' }
 
+/** spec/cluster/models/migration.mu:23 */
+export type DeleteGuest = Rec & { readonly kind: 'DeleteGuest' }
+
 export const GuestCallShape: RecordShape = {
   kind: 'record',
   name: 'GuestCall',
@@ -98,15 +104,19 @@ export const GuestResultShape: RecordShape = {
 
 export const EvacuateShape: RecordShape = { kind: 'record', name: 'Evacuate', tag: true, fields: [] }
 
+export const DeleteGuestShape: RecordShape = { kind: 'record', name: 'DeleteGuest', tag: true, fields: [] }
+
 const GuestResult$ = maker<GuestResult>('kind', 'job', 'code', 'definition')
 const copies$ = maker<Copies>('kind', 'job')
+const Configure$ = maker<Order>('kind', 'cluster', 'changed')
+const Ask$ = maker<Ask>('kind', 'id', 'order')
 const Command$ = maker<Command>('kind', 'wish')
 const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const GuestCall$ = maker<GuestCall>('kind', 'job', 'target', 'definition')
 
-/** spec/cluster/models/migration.mu:24 */
+/** spec/cluster/models/migration.mu:25 */
 export function migrating(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -117,13 +127,13 @@ export function migrating(given2: Cluster): Cluster {
 
 /**
  * The guest, and an address that is ordered after it. Both start on node 1.
- * (spec/cluster/models/migration.mu:235)
+ * (spec/cluster/models/migration.mu:241)
  */
 export function withDependent(count: number): Cluster {
   return migrating(preferring(withAddressAfter(sized(count), 'start'), 1, 'a'))
 }
 
-/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:276) */
+/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:282) */
 export function withNewAgent(given2: Cluster): Cluster {
   let cluster: Cluster = onStandby(given2)
   cluster = alter(cluster, {
@@ -131,15 +141,15 @@ export function withNewAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '278:3'), { type: 'Other' }),
-        '278:3',
+        alter(itemAt(cluster.cib.resources, 0, '284:3'), { type: 'Other' }),
+        '284:3',
       ),
     }),
   })
   return cluster
 }
 
-/** spec/cluster/models/migration.mu:281 */
+/** spec/cluster/models/migration.mu:287 */
 export function onStandby(given2: Cluster): Cluster {
   let cluster: Cluster = given2
   cluster = alter(cluster, {
@@ -147,13 +157,13 @@ export function onStandby(given2: Cluster): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '283:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '289:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['standby', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, 0, '283:91').permanent,
+            itemAt(given2.cib.nodes, 0, '289:91').permanent,
           ),
         }),
-        '283:3',
+        '289:3',
       ),
     }),
   })
@@ -162,11 +172,11 @@ export function onStandby(given2: Cluster): Cluster {
 
 /**
  * The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
- * scheduler reads first. (spec/cluster/models/migration.mu:300)
+ * scheduler reads first. (spec/cluster/models/migration.mu:306)
  */
 export function guestClone(count: number): Cluster {
   const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
-  const guest = itemAt(cib.resources, 0, '302:15')
+  const guest = itemAt(cib.resources, 0, '308:15')
   const meta = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1 })]]))
   const clone = alter(guest, {
     name: 'guests',
@@ -237,26 +247,26 @@ function reactOfHypervisors(name: string): Reaction<HypervisorsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:40 */
+/** spec/cluster/models/migration.mu:41 */
 function onFail(x: HypervisorsWork): void {
   const { state } = x
   state.failing = x.wrote(0, true)
 }
 
-/** spec/cluster/models/migration.mu:41 */
+/** spec/cluster/models/migration.mu:42 */
 function onPoweredOff(x: HypervisorsWork, { machine }: PoweredOff): void {
   const { state } = x
   state.guests = x.wrote(1, without(state.guests, setOf<NodeId>([machine])))
   state.unpowered = x.wrote(2, union(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:45 */
+/** spec/cluster/models/migration.mu:46 */
 function onPoweredOn(x: HypervisorsWork, { machine }: PoweredOn): void {
   const { state } = x
   state.unpowered = x.wrote(3, without(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:46 */
+/** spec/cluster/models/migration.mu:47 */
 function onGuestCall(x: HypervisorsWork, { job, target, definition }: GuestCall, peer: NodeId): void {
   const { state } = x
   if (!x.asked(4, !has(state.unpowered, peer))) return x.refuse(4) // it has no power
@@ -266,7 +276,7 @@ function onGuestCall(x: HypervisorsWork, { job, target, definition }: GuestCall,
   if (it === 'start') {
     state.overlooked = x.wrote(5, size(state.guests) !== 0)
     state.guests = x.wrote(6, union(state.guests, setOf<NodeId>([peer])))
-    state.starts = x.wrote(7, int(state.starts + 1, '54:19'))
+    state.starts = x.wrote(7, int(state.starts + 1, '55:19'))
     state.startedAs = x.wrote(8, definition)
   } else if (it === 'reload-agent') {
     state.reloaded = x.wrote(9, true)
@@ -297,22 +307,22 @@ const settingsOfHypervisors: Settings<HypervisorsConfig> = {
 }
 
 const sitesOfHypervisors: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 40, column: 13, text: 'failing := true', field: 'failing' },
-  /* 1 */ { kind: 'assign', file, line: 42, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
-  /* 2 */ { kind: 'assign', file, line: 43, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
-  /* 3 */ { kind: 'assign', file, line: 45, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
-  /* 4 */ { kind: 'when', file, line: 47, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
-  /* 5 */ { kind: 'assign', file, line: 52, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
-  /* 6 */ { kind: 'assign', file, line: 53, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
-  /* 7 */ { kind: 'assign', file, line: 54, column: 9, text: 'starts := starts + 1', field: 'starts' },
-  /* 8 */ { kind: 'assign', file, line: 55, column: 9, text: 'startedAs := definition', field: 'startedAs' },
-  /* 9 */ { kind: 'assign', file, line: 57, column: 25, text: 'reloaded := true', field: 'reloaded' },
-  /* 10 */ { kind: 'if', file, line: 58, column: 20, text: 'found' },
-  /* 11 */ { kind: 'assign', file, line: 58, column: 28, text: 'guests := guests - { peer }', field: 'guests' },
-  /* 12 */ { kind: 'if', file, line: 59, column: 26, text: 'peer in guests and target not in unpowered' },
-  /* 13 */ { kind: 'assign', file, line: 60, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
-  /* 14 */ { kind: 'if', file, line: 66, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
-  /* 15 */ { kind: 'assign', file, line: 67, column: 7, text: 'failing := false', field: 'failing' },
+  /* 0 */ { kind: 'assign', file, line: 41, column: 13, text: 'failing := true', field: 'failing' },
+  /* 1 */ { kind: 'assign', file, line: 43, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
+  /* 2 */ { kind: 'assign', file, line: 44, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
+  /* 3 */ { kind: 'assign', file, line: 46, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
+  /* 4 */ { kind: 'when', file, line: 48, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
+  /* 5 */ { kind: 'assign', file, line: 53, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
+  /* 6 */ { kind: 'assign', file, line: 54, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
+  /* 7 */ { kind: 'assign', file, line: 55, column: 9, text: 'starts := starts + 1', field: 'starts' },
+  /* 8 */ { kind: 'assign', file, line: 56, column: 9, text: 'startedAs := definition', field: 'startedAs' },
+  /* 9 */ { kind: 'assign', file, line: 58, column: 25, text: 'reloaded := true', field: 'reloaded' },
+  /* 10 */ { kind: 'if', file, line: 59, column: 20, text: 'found' },
+  /* 11 */ { kind: 'assign', file, line: 59, column: 28, text: 'guests := guests - { peer }', field: 'guests' },
+  /* 12 */ { kind: 'if', file, line: 60, column: 26, text: 'peer in guests and target not in unpowered' },
+  /* 13 */ { kind: 'assign', file, line: 61, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
+  /* 14 */ { kind: 'if', file, line: 67, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
+  /* 15 */ { kind: 'assign', file, line: 68, column: 7, text: 'failing := false', field: 'failing' },
 ]
 
 const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
@@ -333,7 +343,7 @@ const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
 /**
  * Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure. A stop or a
  * probe with other parameters than those of the start does not find the guest.
- * (spec/cluster/models/migration.mu:29)
+ * (spec/cluster/models/migration.mu:30)
  */
 export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   hears: Fail | PoweredOff | PoweredOn,
@@ -343,7 +353,7 @@ export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'cluster/models/migration',
-  hash: '432bd71d611999cf5a5797145186b07675382302c26ab2e21ecb2af2789c8afc',
+  hash: 'f15dcaf529f2c4d5b02677cc974f57ce0b2fa55e0b6084acbe9f5fb2b0a17869',
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
@@ -419,6 +429,7 @@ function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
     .with('Synchronized', () => (x, { body }) => onSynchronized(x, body as Synchronized))
     .with('Reconfigured', () => (x, { body }) => onReconfigured(x, body as Reconfigured))
     .with('Planned', () => (x, { body }) => onPlanned(x, body as Planned))
+    .with('DeleteGuest', () => x => onDeleteGuest(x))
     .with('Evacuate', () => x => onEvacuate(x))
     .with('Execute', () => (x, { body }) => onExecute(x, body as Execute))
     .with('CompareParameters', () => (x, { body }) => onCompareParameters(x, body as CompareParameters))
@@ -428,19 +439,19 @@ function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:94 */
+/** spec/cluster/models/migration.mu:95 */
 function onSynchronized(x: GuestAgentWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(3, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:95 */
+/** spec/cluster/models/migration.mu:96 */
 function onReconfigured(x: GuestAgentWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(4, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:96 */
+/** spec/cluster/models/migration.mu:97 */
 function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   const { self, state } = x
   const assigned = setOf<number | null>(transition.work.resources.items.filter(r => r.name === 'web').map(r => r.place))
@@ -451,18 +462,33 @@ function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   state.planned = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:101 */
+/** spec/cluster/models/migration.mu:102 */
+function onDeleteGuest(x: GuestAgentWork): void {
+  let without2: Cluster = migrating(sized(3))
+  without2 = alter(without2, {
+    cib: alter(without2.cib, {
+      resources: new List<ResourceEntry>(without2.cib.resources.items.filter(r => r.name !== 'web')),
+    }),
+  })
+  x.emit(Ask$({
+    kind: 'Ask',
+    id: 0,
+    order: Configure$({ kind: 'Configure', cluster: without2, changed: emptySet<string>() }),
+  }))
+}
+
+/** spec/cluster/models/migration.mu:107 */
 function onEvacuate(x: GuestAgentWork): void {
   x.emit(Command$({ kind: 'Command', wish: 'Standby' }))
 }
 
-/** spec/cluster/models/migration.mu:102 */
+/** spec/cluster/models/migration.mu:108 */
 function onExecute(x: GuestAgentWork, { job, action }: Execute): void {
   const { state } = x
   state.reprobing = x.wrote(7, job.task === 'monitor' && action < 0)
 }
 
-/** spec/cluster/models/migration.mu:103 */
+/** spec/cluster/models/migration.mu:109 */
 function onCompareParameters(x: GuestAgentWork, { job }: CompareParameters): void {
   const { config, state } = x
   x.emit(ParametersCompared$({
@@ -472,7 +498,7 @@ function onCompareParameters(x: GuestAgentWork, { job }: CompareParameters): voi
   }))
 }
 
-/** spec/cluster/models/migration.mu:109 */
+/** spec/cluster/models/migration.mu:115 */
 function onRun(x: GuestAgentWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(8, job.name === 'address')) {
@@ -495,18 +521,18 @@ function onRun(x: GuestAgentWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/migration.mu:123 */
+/** spec/cluster/models/migration.mu:129 */
 function onCopies(x: GuestAgentWork, { job }: Copies): void {
   const { config, state } = x
   x.send(GuestCall$({ kind: 'GuestCall', job, target: state.target, definition: state.planned }), config.room)
 }
 
-/** spec/cluster/models/migration.mu:124 */
+/** spec/cluster/models/migration.mu:130 */
 function onGuestResult(x: GuestAgentWork, { job, code, definition }: GuestResult): void {
   end(x, job, code, definition)
 }
 
-/** spec/cluster/models/migration.mu:125 */
+/** spec/cluster/models/migration.mu:131 */
 function end(x: GuestAgentWork, job: Job, code: number, definition: string): void {
   const { state } = x
   const it = activeRecordAfter(job.task, job.interval, 0, code, state.recorded !== null)
@@ -533,16 +559,16 @@ const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
 }
 
 const sitesOfGuestAgent: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 127, column: 19, text: 'recorded := Some(definition)', field: 'recorded' },
-  /* 1 */ { kind: 'assign', file, line: 128, column: 17, text: 'recorded := None', field: 'recorded' },
-  /* 2 */ { kind: 'assign', file, line: 131, column: 5, text: 'reprobing := false', field: 'reprobing' },
-  /* 3 */ { kind: 'assign', file, line: 94, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 4 */ { kind: 'assign', file, line: 95, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 5 */ { kind: 'assign', file, line: 98, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
-  /* 6 */ { kind: 'assign', file, line: 99, column: 5, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 7 */ { kind: 'assign', file, line: 102, column: 29, text: 'reprobing := job.task == "monitor" and action < 0', field: 'reprobing' },
-  /* 8 */ { kind: 'if', file, line: 110, column: 8, text: 'job.name == "address"' },
-  /* 9 */ { kind: 'assign', file, line: 111, column: 7, text: 'startedAddress := startedAddress or job.task == "start"', field: 'startedAddress' },
+  /* 0 */ { kind: 'assign', file, line: 133, column: 19, text: 'recorded := Some(definition)', field: 'recorded' },
+  /* 1 */ { kind: 'assign', file, line: 134, column: 17, text: 'recorded := None', field: 'recorded' },
+  /* 2 */ { kind: 'assign', file, line: 137, column: 5, text: 'reprobing := false', field: 'reprobing' },
+  /* 3 */ { kind: 'assign', file, line: 95, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 4 */ { kind: 'assign', file, line: 96, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 5 */ { kind: 'assign', file, line: 99, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
+  /* 6 */ { kind: 'assign', file, line: 100, column: 5, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 7 */ { kind: 'assign', file, line: 108, column: 29, text: 'reprobing := job.task == "monitor" and action < 0', field: 'reprobing' },
+  /* 8 */ { kind: 'if', file, line: 116, column: 8, text: 'job.name == "address"' },
+  /* 9 */ { kind: 'assign', file, line: 117, column: 7, text: 'startedAddress := startedAddress or job.task == "start"', field: 'startedAddress' },
 ]
 
 const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
@@ -561,17 +587,17 @@ const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
 
 /**
  * Calls the guest's agent, and keeps the record of `cluster/agent-calls` as the runtime does.
- * (spec/cluster/models/migration.mu:75)
+ * (spec/cluster/models/migration.mu:76)
  */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
-  hears: Synchronized | Reconfigured | Planned | Evacuate | Execute | CompareParameters | Run,
-  emits: Ended | Command | ParametersCompared,
+  hears: Synchronized | Reconfigured | Planned | DeleteGuest | Evacuate | Execute | CompareParameters | Run,
+  emits: Ended | Ask | Command | ParametersCompared,
   messages: GuestResult | GuestCall,
 }> = {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'cluster/models/migration',
-  hash: 'c04ee1e5a4e8422f3a149dd03d5a0d59a159fbfc588033845f30d800891a73b3',
+  hash: '4936751a0907be03f3af89d00bcd4f2d3afae1a8598df09786934a58d9dc808b',
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,
@@ -581,13 +607,14 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
     SynchronizedShape,
     ReconfiguredShape,
     PlannedShape,
+    DeleteGuestShape,
     EvacuateShape,
     ExecuteShape,
     CompareParametersShape,
     RunShape,
   ],
   sends: [GuestCallShape],
-  emits: [EndedShape, CommandShape, ParametersComparedShape],
+  emits: [EndedShape, AskShape, CommandShape, ParametersComparedShape],
   sites: sitesOfGuestAgent,
   rules: rulesOfGuestAgent,
   configure: (self, given) => configure(settingsOfGuestAgent, self, given),

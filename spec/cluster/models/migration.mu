@@ -3,8 +3,8 @@
 use cluster/properties: SoundPlans, PoweredOff, PoweredOn
 use cluster/controller: Controller
 use cluster/agent-calls: activeRecordAfter, usesRecordedCall
-use cluster/messages: Cluster, Planned, Execute, RunAgent, AgentExited, CompareParameters, ParametersCompared,
-  Reconfigured, Synchronized
+use cluster/messages: SubmitRequest, Cluster, Planned, Execute, RunAgent, AgentExited, CompareParameters,
+  ParametersCompared, Reconfigured, Synchronized
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
 use cluster/fencer: Fencer
@@ -20,6 +20,7 @@ message GuestResult(job: Job, code: int, definition: text)
 
 /// Puts the node into standby. A model can bound it apart from another `Command`.
 signal Evacuate
+signal DeleteGuest
 
 fn migrating(given: Cluster): Cluster =
   given with { cib: given.cib with { resourceDefaults: set({ "allow-migrate": value("true", Some(true), None) }) } }
@@ -97,6 +98,11 @@ machine GuestAgent {
     let assigned = { r.assignedNode for r in transition.work.resources where r.name == "web" }
     target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self
     planned := labelIn(cluster)
+  }
+  on DeleteGuest {
+    var without = migrating(sized(3))
+    without.cib.resources := [r for r in without.cib.resources where r.name != "web"]
+    emit SubmitRequest(id: 0, order: Configure(cluster: without, changed: {}))
   }
   on Evacuate { emit Command(wish: Standby) }
   on Execute(job, action) { reprobing := job.task == "monitor" and action < 0 }
@@ -337,4 +343,20 @@ model MigrationOfCloneProbed of MigrationOfClone {
   }
   always undisturbed: true
   expect holds, distinct 71_002
+}
+
+/// The guest is deleted from the CIB and configured again, while its lost node has yet to be fenced. It stays in doubt meanwhile.
+model MigrationDeletedAndRestored of Migration {
+  world {
+    gone after DaemonExited
+    operator Command(wish in { Standby }) at 1 <= 0
+    operator Kill at 1 <= 1
+    operator DeleteGuest at 2 <= 1
+    operator Command(wish in { Resume }) at 3 <= 1
+  }
+  nodes members { Console { base: migrating(sized(3)) } }
+  within changedLater:
+    2.Controller.members == { 2, 3 } or 3.wishes == [] and 2.replica.cluster.cib.resources == sized(3).cib.resources
+  sometimes live: forall o in room: o.guests != {} and o.starts == 2
+  expect holds, distinct 32_822
 }

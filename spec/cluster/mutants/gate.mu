@@ -4,6 +4,7 @@ use cluster/controller: Controller
 use cluster/models/gate: ArbitraryPromotion, ArbitraryStart, ArbitraryStartWithTicket, FrozenNewcomer, FrozenProbe,
   ReplicasDiverge
 use cluster/models/gate-rules: GateExaminer, GateRules
+use cluster/models/migration: MigrationDeletedAndRestored
 
 // ---------------------------------------------------------------- under a faulty scheduler
 
@@ -201,5 +202,11 @@ mutant IgnoresDigests of Controller on ReplicasDiverge {
 /// A frozen partition recovers a resource whose probe has failed.
 mutant RecoversFailedProbe of Controller on FrozenProbe {
   change `withoutUnsafeRecoveries(graph, work)` to `graph`
+  caught by nothingRefused
+}
+
+/// A resource that is deleted and configured again is started without the probes that follow a fencing.
+mutant ForgetsDeletedDoubt of Controller on MigrationDeletedAndRestored {
+  change `if input.protocol < gateProtocol { return configured }` to `if input.protocol <= gateProtocol { return configured }`
   caught by nothingRefused
 }

@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: 'e91b71cc0532d3f076b1be0779a4bf0f76f5c1727ed48a9a214aa5c938f135d6',
+  hash: '9a1df09a6a01c0dafe723f450a10d17a233e339ac43a362053250b104c2d8708',
   config: settings.fields,
   phases: [],
   state: rules.state,
