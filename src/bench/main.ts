@@ -22,6 +22,7 @@ import { benchLogs } from './logs.ts'
 import { benchMpi } from './mpi.ts'
 import { benchPlans } from './plans.ts'
 import { benchPolicy } from './policy.ts'
+import { benchIdleStore, benchLongRecheck, benchRecordedFailover } from './recording.ts'
 import { benchReductions } from './reductions.ts'
 import { benchReplay } from './replay.ts'
 import { benchSatellites } from './satellites/satellites.ts'
@@ -47,6 +48,9 @@ const parts: Readonly<Record<string, () => Promise<void>>> = {
   plans: () => benchPlans(line),
   policy: () => benchPolicy(line),
   'check-cib': () => benchCheckCib(line),
+  'recording-failover': () => benchRecordedFailover(line),
+  'recording-idle': () => benchIdleStore(line),
+  'recording-long': () => benchLongRecheck(line),
   reductions: async () => benchReductions(text => void process.stdout.write(`${text}\n`)),
   replay: () => benchReplay(line),
   'satellites-simulated': () => benchSimulatedSatellites(line),
@@ -153,9 +157,11 @@ async function captures(): Promise<void> {
   )
 }
 
-// The comparison with Pacemaker needs root, so it runs only by name.
+// The comparison with Pacemaker needs root, and the idle store an hour, so they run only by name.
 const wanted = process.argv.slice(2)
-for (const name of wanted.length > 0 ? wanted : Object.keys(parts).filter(one => one !== 'pacemaker')) {
+for (const name of wanted.length > 0
+  ? wanted
+  : Object.keys(parts).filter(one => one !== 'pacemaker' && one !== 'recording-idle')) {
   const part = parts[name]
   if (!part) {
     process.stderr.write(`no part ${name}; there are ${Object.keys(parts).join(', ')}\n`)

@@ -15,12 +15,28 @@ const reportPeak = `data:text/javascript,process.on('exit', () => console.error(
 
 /** Runs `muster check` of the checkout `root` on one model. Throws unless the exit code is 0, or 2 at a limit on states. */
 export function measuredCheck(args: readonly string[], root = packageRoot()): MeasuredCheck {
-  const main = path.join(root, 'dist', 'src', 'cli', 'main.js')
-  const command = [process.execPath, '--import', reportPeak, main, 'check', ...args, '--json']
-  const started = performance.now()
-  const { stdout, stderr, cpuSeconds } = timed(command, packageRoot(), args.includes('--max-states') ? [0, 2] : [0])
-  const wallSeconds = (performance.now() - started) / 1000
+  const { stdout, ...cost } = measuredCommand(
+    ['check', ...args, '--json'],
+    args.includes('--max-states') ? [0, 2] : [0],
+    root,
+  )
   const [{ verdict, distinct }] = (JSON.parse(stdout) as { models: [MeasuredCheck] }).models
-  const peakBytes = Number(/^peak (\d+)/m.exec(stderr)?.[1]) * 1024
-  return { verdict, distinct, cpuSeconds, wallSeconds, peakBytes }
+  return { verdict, distinct, ...cost }
+}
+
+/** Runs `muster` of the checkout `root`. Throws unless it exits with one of the `codes`. */
+export function measuredCommand(
+  args: readonly string[],
+  codes: number[] = [0],
+  root = packageRoot(),
+): Omit<MeasuredCheck, 'verdict' | 'distinct'> & { readonly stdout: string } {
+  const main = path.join(root, 'dist', 'src', 'cli', 'main.js')
+  const started = performance.now()
+  const { stdout, stderr, cpuSeconds } = timed(
+    [process.execPath, '--import', reportPeak, main, ...args],
+    packageRoot(),
+    codes,
+  )
+  const wallSeconds = (performance.now() - started) / 1000
+  return { stdout, cpuSeconds, wallSeconds, peakBytes: Number(/^peak (\d+)/m.exec(stderr)?.[1]) * 1024 }
 }

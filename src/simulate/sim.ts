@@ -31,6 +31,8 @@ export interface SimOptions {
   readonly codec?: Codec
   /** Receives the lines of each node's trace. */
   readonly record?: (node: NodeId, line: string) => void
+  /** The trace store of a node that starts. */
+  readonly store?: (node: NodeId) => Ports['store']
   /** The name of the model, for the headers of traces. */
   readonly model?: string
   /** The rates of the nodes' clocks. The default is 1. */
@@ -199,6 +201,7 @@ export function createSim(options: SimOptions): Sim {
         at.stored = state
       },
       record: options.record && (line => options.record?.(self, line)),
+      store: options.store?.(self),
       observe: step => {
         options.observe?.(self, step, at.crashing)
         if (at.crashing || (options.gone !== undefined && emits(step, options.gone))) departing.push(at)

@@ -65,8 +65,13 @@ export function segmentText(bytes: Buffer): Buffer {
     return gunzipSync(bytes, options)
   } catch (error) {
     const hole = bytes.indexOf(lostBlock)
+    // A whole file ends with its checksum and its length. Zeros in place of data fail in other ways.
+    const { code, message } = error as NodeJS.ErrnoException
+    const endsInZeros = hole >= 0 || (bytes.at(-1) === 0 && !bytes.subarray(-4).some(Boolean))
     const isCut =
-      (error as NodeJS.ErrnoException).code === 'Z_BUF_ERROR' || hole >= 0 || bytes.readUInt32BE(bytes.length - 4) === 0
+      code === 'Z_BUF_ERROR' ||
+      endsInZeros ||
+      (bytes.at(-1) === 0 && code === 'Z_DATA_ERROR' && !message.endsWith('data check'))
     if (!isCut) throw error
     const flushed = bytes.lastIndexOf(flushMarker, hole < 0 ? undefined : hole)
     if (flushed < 0) return Buffer.alloc(0)

@@ -6,14 +6,14 @@ import { isBuffered, isNextStart, type Stretch } from './stretch.ts'
 
 /**
  * How a pass treats a receipt whose send may be unrecorded.
- * - `first` assumes that trace files lack nothing before a start, and that clocks agree roughly.
+ * - `first` assumes that trace files lack nothing before a start, and that clocks agree.
  * - `aligning` ignores the clocks as far as it can, to learn their offsets from the messages.
  * - `aligned` relies on those offsets.
  */
 export type Mode = 'first' | 'aligning' | 'aligned'
 
 /** How long such a receipt waits for its send, in milliseconds. */
-const patience: Readonly<Record<Mode, number>> = { first: 250, aligning: 1e12, aligned: 1 }
+const patience: Readonly<Record<Mode, number>> = { first: 5, aligning: 1e12, aligned: 1 }
 
 export interface CausalityOptions {
   readonly mode: Mode

@@ -3,6 +3,7 @@ import type { Value } from '../../../src/core/value.ts'
 import { libraries, link } from '../../../src/emit/link.ts'
 import { emitConditions } from '../../../src/emit/module.ts'
 import type { World } from '../../../src/lang/interpret/frame.ts'
+import { expressionsOf, within } from '../../../src/lang/interpret/walk.ts'
 import type { TExpr, TProgram } from '../../../src/lang/typed.ts'
 
 interface SourceCondition {
@@ -27,6 +28,7 @@ export function compileConditions(
   const module = (file: string) => [...program.modules.values()].find(one => one.file === file)?.name ?? ''
   const located = all.map(({ condition, file }) => ({ condition, module: module(file) }))
   const inModule = (name: string) => located.filter(one => one.module === name)
+  const used = usedBy(all, program)
   const load = link({
     libraries,
     world,
@@ -35,7 +37,7 @@ export function compileConditions(
       return (
         found &&
         emitConditions(
-          found,
+          { ...found, fns: found.fns.filter(one => used.has(one)), consts: found.consts.filter(one => used.has(one)) },
           program,
           inModule(name).map(one => one.condition),
         )
@@ -46,4 +48,18 @@ export function compileConditions(
     const at = inModule(entry.module).indexOf(entry)
     return load(entry.module)[`condition$${at}`] as () => unknown
   })
+}
+
+/** The functions and constants that the conditions reach. Compiling whole modules would take longer than checking most traces. */
+function usedBy(all: readonly SourceCondition[], program: TProgram): ReadonlySet<object> {
+  const used = new Set<object>()
+  const bodies: Iterable<TExpr>[] = all.map(one => within(one.condition))
+  for (const body of bodies)
+    for (const expr of body) {
+      const constant =
+        expr.kind === 'const' && program.modules.get(expr.module)?.consts.find(one => one.name === expr.name)
+      if (constant && !used.has(constant) && used.add(constant)) bodies.push(within(constant.value))
+      if (expr.kind === 'call' && !used.has(expr.fn) && used.add(expr.fn)) bodies.push(expressionsOf(expr.fn))
+    }
+  return used
 }

@@ -159,7 +159,7 @@ export class Pass {
       const message = `incarnation ${incarnation} of node ${node} appears twice`
       return this.#undetermined([message], [problemAt(at, 'TR003', ['incarnation'], message)])
     }
-    const end = last && this.#close(last, !isSameLife)
+    const end = last && this.#close(last, isSameLife ? 'trace' : 'process')
     if (previous) previous.previous = undefined
     this.#stretches.set(node, stretch)
     return end ?? (this.#mode === 'aligning' ? undefined : this.#prepareJudge(stretch))
@@ -178,18 +178,20 @@ export class Pass {
     const last = stretch.life ? stretch : stretch.previous
     if (last && !last.life?.stopped() && !(isPastWindow && last === stretch))
       this.#extent.gap({ node: last.header.node, from: wallTimeOf(last), why: 'its trace ends without a stop' })
-    return this.#close(stretch, !isPastWindow && !isBuffered(stretch))
+    return this.#close(stretch, isPastWindow ? 'window' : isBuffered(stretch) ? 'trace' : 'process')
   }
 
-  #close(stretch: Stretch, isEndOfProcess: boolean): End | undefined {
+  #close(stretch: Stretch, ending: 'process' | 'trace' | 'window'): End | undefined {
     const { phase, life, header } = stretch
     stretch.phase = 'ended'
     if (phase !== 'running' || !life) return undefined
     this.#causality.ends(stretch)
     this.#extent.ends(stretch)
+    // The node keeps its state for the rest of the window.
+    if (ending === 'window') return undefined
     const failed = this.#judges.of(stretch)?.down(header.node, !life.stopped())
     if (wallTimeOf(stretch) < this.#since) return undefined
-    if (isEndOfProcess && !life.stopped()) this.#extent.crashes++
+    if (ending === 'process' && !life.stopped()) this.#extent.crashes++
     if (failed?.broken) return this.#without(failed, `the end of node ${header.node}`)
     return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
   }
@@ -287,7 +289,7 @@ export class Pass {
     this.#extent.notes.add(
       `node ${stretch.header.node} from ${placeOf(at)}, which is rejected, until its next start or snapshot`,
     )
-    return this.#close(stretch, false)
+    return this.#close(stretch, 'trace')
   }
 
   #receive(

@@ -19,7 +19,8 @@ const sizes = [
   { bytes: 8192, messages: 7_500 },
 ]
 const transports = { udpu: undefined, knet: plain, 'knet-aes': encrypted }
-type Kind = 'corosync' | 'muster'
+/** `unrecorded` is Muster without its trace store. */
+type Kind = 'corosync' | 'muster' | 'unrecorded'
 const nodes = [1, 2, 3]
 /** Before each size is measured, all three nodes send this multiple of its messages to warm up. */
 const warmUps = 4
@@ -75,7 +76,8 @@ type Load = Record<'senders' | 'messages' | 'bytes', number>
 async function withRing<T>(kind: Kind, knet: KnetSetup | undefined, use: (one: Contender) => Promise<T>): Promise<T> {
   // The timeouts of links follow that of the token, and have to outlast a busy processor.
   const options = { knet, token: 3000, corosyncIpc: true }
-  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], options)
+  process.env.MUSTER_RECORD = kind === 'unrecorded' ? 'off' : '256M'
+  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'corosync' ? [] : nodes, options)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-bench-'))
   const counters: Counter[] = []
   try {
@@ -166,11 +168,11 @@ const label = (kind: Kind, knet: KnetSetup | undefined, what: string) =>
   `${kind}, ${describeTransport(knet)}, ${what}`.padEnd(58)
 
 /** Ends with a table that has a column for each transport. */
-async function deliveries(over: readonly (KnetSetup | undefined)[]): Promise<void> {
+async function deliveries(over: readonly (KnetSetup | undefined)[], rival: Kind = 'corosync'): Promise<void> {
   const load = `load ${loadavg()[0]?.toFixed(1)} on ${availableParallelism()} processors before the run`
-  const rows = new Map([['Muster / corosync', over.map(describeTransport)]])
+  const rows = new Map([[`Muster / ${rival}`, over.map(describeTransport)]])
   for (const knet of over) {
-    const rates = await withRing('corosync', knet, real => withRing('muster', knet, own => measure([real, own], knet)))
+    const rates = await withRing(rival, knet, real => withRing('muster', knet, own => measure([real, own], knet)))
     for (const [what, [other = 0, rate = 0]] of rates) {
       rows.set(what, [...(rows.get(what) ?? []), `${rate} / ${other} = ${(rate / other).toFixed(2)}`])
     }
@@ -190,7 +192,7 @@ const kills = 6
 
 /** Kills node 3 and the representative in turn. Returns the times until the others form a ring, in token timeouts, ascending. */
 async function failovers(kind: Kind, knet: KnetSetup | undefined): Promise<number[]> {
-  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'muster' ? nodes : [], { token, knet })
+  const ring = new Ring(kind === 'corosync' ? nodes : [], kind === 'corosync' ? [] : nodes, { token, knet })
   const times: number[] = []
   try {
     for (const node of nodes) ring.of(node).start()
@@ -230,7 +232,11 @@ function chosen<T>(all: Readonly<Record<string, T>>): T[] {
   return named.length > 0 ? named.map(([, one]) => one) : Object.values(all)
 }
 
-const parts = { deliveries, failover }
+const parts = {
+  deliveries,
+  failover,
+  recording: (over: readonly (KnetSetup | undefined)[]) => deliveries(over, 'unrecorded'),
+}
 const wanted = process.argv.slice(2)
 const known = Object.keys({ ...parts, ...transports })
 const unknown = wanted.find(name => !known.includes(name))

@@ -1,7 +1,7 @@
 import type { AnyMachine, Named, NodeId } from '../../../src/core/machine.ts'
 import { mapOf, setOf } from '../../../src/core/value.ts'
 import { configureNode, type MachineConfig } from '../../../src/runtime/control/configure.ts'
-import { createSim, type Sim } from '../../../src/simulate/sim.ts'
+import { createSim, type Sim, type SimOptions } from '../../../src/simulate/sim.ts'
 import { calmLinks, type Links } from '../../../src/simulate/sim-net.ts'
 import { ring, type Setup } from './setups.ts'
 
@@ -15,6 +15,10 @@ export interface RunPlan {
   readonly links?: Links
   /** Votequorum's options, in addition to one vote for each node. */
   readonly options?: MachineConfig
+  /** Replaces the short timeouts of Totem. */
+  readonly timeouts?: MachineConfig
+  /** Takes the events, in place of the lines that are returned. */
+  readonly store?: SimOptions['store']
   readonly acts: readonly Action[]
 }
 
@@ -29,14 +33,22 @@ type Action = { readonly at: number } & (
 /** Runs the plan, and returns the trace lines of all nodes in the order in which they were written. */
 export function simulateRun(
   machineOf: (name: string) => AnyMachine,
-  { setup = () => ring, nodes, seed, links = calmLinks, options = {}, acts }: RunPlan,
+  { setup = () => ring, nodes, seed, links = calmLinks, options = {}, timeouts, store, acts }: RunPlan,
 ): { readonly node: NodeId; readonly line: string }[] {
   const ids = Array.from({ length: nodes }, (_, i) => i + 1)
   const chosen = setup()
   const inRing = ids.slice(0, chosen.ring)
   const configs = {
     // Holding the token early and timing it out soon keeps recordings short.
-    Evs: { peers: setOf(inRing), token: 400, tokenRetransmit: 95, hold: 75, consensus: 480, seqnoUnchanged: 3 },
+    Evs: {
+      peers: setOf(inRing),
+      token: 400,
+      tokenRetransmit: 95,
+      hold: 75,
+      consensus: 480,
+      seqnoUnchanged: 3,
+      ...timeouts,
+    },
     Totempg: { wire: false },
     Votequorum: { speaking: 'Synchronised', votes: mapOf(inRing.map(id => [id, 1] as const)), ...options },
     ...chosen.configs(ids),
@@ -51,7 +63,7 @@ export function simulateRun(
     }),
     seed,
     world: { kind: 'links', links },
-    record: (node, line) => lines.push({ node, line }),
+    ...(store ? { store } : { record: (node: NodeId, line: string) => lines.push({ node, line }) }),
     observe: (node, step) => chosen.respond?.(sim, node, step),
   })
   for (const action of [...acts].sort((a, b) => a.at - b.at)) {
