@@ -94,8 +94,10 @@ export class Causality {
       receiver.time,
       isWhole,
     )
-    if (sentAt !== undefined && (link.isMatched || (isWhole && this.#options.mode !== 'aligning')))
+    if (sentAt !== undefined && (link.isMatched || (isWhole && this.#options.mode !== 'aligning'))) {
       receiver.offset = Math.max(receiver.offset, sentAt - receiver.time)
+      link.isMeasured = true
+    }
     return true
   }
 
@@ -138,7 +140,6 @@ export class Causality {
   /** Whether the sender's trace has every message that can arrive at this time. */
   #isRecordedAt(sender: Stretch, link: Link | undefined, time: number): boolean {
     if (sender.phase === 'running') return this.#hasWholePast(sender) || link?.isEstablished === true
-    if (sender.previous && this.#hasWholePast(sender)) return true
     // The sender may have run to its end while the receipt waited.
     const ended = sender.phase === 'ended' ? sender : sender.previous
     if (!ended?.life || (!link?.isEstablished && !this.#hasWholePast(ended))) return false

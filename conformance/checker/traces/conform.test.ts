@@ -124,6 +124,29 @@ describe('validating a recorded run', () => {
     })
   })
 
+  it('accepts a replaced node, whose trace is another file', () => {
+    const own = run.get(3) as string[]
+    const later = own.map(line => line.replace(/"time":([\d.]+)/, (_, time) => `"time":${Number(time) + 10_000}`))
+    expect(
+      judge(
+        new Map([
+          [4, later],
+          [3, own],
+        ]),
+      ),
+    ).toMatchObject({ judgement: 'accepted', notes: [expect.stringContaining('lost or stale')] })
+  })
+
+  it('accepts a trace that has lost its tail in a power loss, with a save in it', () => {
+    const own = run.get(3) as string[]
+    const cut = own.toSpliced(3, own.findLastIndex(line => line.includes('"muster"')) - 3)
+    for (const others of [run, []])
+      expect(judge(new Map(others).set(3, cut))).toMatchObject({
+        judgement: 'accepted',
+        gaps: expect.arrayContaining([expect.objectContaining({ why: 'it went down, and its last steps are lost' })]),
+      })
+  })
+
   it('accepts an incarnation that a crash cut off in the middle of a line', () => {
     const torn = [...(run.get(3) as string[])]
     const second = torn.findLastIndex(line => line.includes('"muster"'))

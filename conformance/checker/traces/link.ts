@@ -56,7 +56,8 @@ export class Link {
   #arrived = { count: 0, from: 0, until: 0, position: 0 }
   #firstLatency: Latency | undefined
   #latency: Latency | undefined
-  #isMeasured = false
+  /** Whether a message has compared the clocks of the current stretches of both nodes. */
+  isMeasured = false
 
   constructor(traffic: Traffic, isOrdered: boolean) {
     this.#traffic = traffic
@@ -72,11 +73,6 @@ export class Link {
   /** Whether receipts are matched with their own sends, and not merely with later ones of the same content. */
   get isMatched(): boolean {
     return this.#arrived.count >= 4
-  }
-
-  /** Whether any message has ever been matched. */
-  get isMeasured(): boolean {
-    return this.#isMeasured
   }
 
   wasSent(message: number): boolean {
@@ -119,7 +115,6 @@ export class Link {
   /** Returns when the message was sent, if this is its first receipt. `isWhole`: no unrecorded copy can arrive. */
   receive(message: number, time: number, own: number, isWhole: boolean): number | undefined {
     const copies = this.#find(message) as Copies
-    this.#isMeasured = true
     if (copies.received >= copies.sent) {
       if (!isWhole) return undefined
       this.#traffic.duplicated++
@@ -149,6 +144,7 @@ export class Link {
   senderBegins(): void {
     this.#arrived = { count: 0, from: 0, until: 0, position: this.#positions }
     this.#firstLatency = this.#latency = undefined
+    this.isMeasured = false
   }
 
   /** Counts as lost what was sent well before this time, and has not arrived. */
@@ -158,6 +154,7 @@ export class Link {
       copies.expected = 0
     }
     this.#firstLatency = this.#latency = undefined
+    this.isMeasured = false
   }
 
   #find(message: number): Copies | undefined {

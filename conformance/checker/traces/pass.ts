@@ -374,8 +374,14 @@ export class Pass {
     if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
       return this.#undetermined(['the traces have no event of that time'], [])
     const { own } = this.#judges
-    if (own && own.history.size > 0)
-      return own.check(new Map([...own.history].sort(([a], [b]) => a - b)), this.#coverage())
+    if (own && own.history.size > 0) {
+      const verdict = own.check(new Map([...own.history].sort(([a], [b]) => a - b)), this.#coverage())
+      if (verdict.judgement !== 'rejected' || verdict.rejection.time >= this.#since) return verdict
+      return this.#undetermined(
+        [`the properties need the whole history, which fails before the window: ${verdict.rejection.why}`],
+        [],
+      )
+    }
     const broken = this.#judges.broken()
     if (broken.length === 0) return { judgement: 'accepted', ...this.#coverage() }
     return { judgement: 'undetermined', reasons: broken.map(sayBroken), diagnostics: [], ...this.#coverage([]) }

@@ -24,7 +24,13 @@ export function chainsOf(files: readonly string[], window: Window = {}): string[
   const chains = new Map<NodeId | Sequence, string[]>()
   for (const one of sequences.sort((a, b) => a.time - b.time || a.incarnation - b.incarnation))
     append(chains, one.node ?? one, one.files)
-  return [...chains.values()]
+  return [...chains.values()].map(interleaved)
+}
+
+/** A floating ticket member has a store on each of its hosts. Within one store, numbers are more reliable than times. */
+function interleaved(chain: string[]): string[] {
+  if (!chain.every(parseSegmentName) || new Set(chain.map(file => path.dirname(file))).size < 2) return chain
+  return chain.sort((a, b) => (parseSegmentName(a)?.time ?? 0) - (parseSegmentName(b)?.time ?? 0))
 }
 
 export function* linesOf(files: readonly string[]): Generator<Line> {

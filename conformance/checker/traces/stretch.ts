@@ -1,5 +1,7 @@
+import path from 'node:path'
 import { compactVersion } from '../../../src/trace/format.ts'
 import type { LineLocation } from '../../../src/trace/read.ts'
+import { parseSegmentName } from '../../../src/trace/segments.ts'
 import type { Incarnation, Opened } from './incarnation.ts'
 import type { Gap } from './judgement.ts'
 import type { Laws } from './laws.ts'
@@ -48,7 +50,9 @@ export function hasLostState({ header, previous }: Stretch): boolean {
 }
 
 /** Whether it is the very next start of the node, or its first. */
-export function isNextStart({ header, previous }: Stretch): boolean {
+export function isNextStart({ header, previous, at }: Stretch): boolean {
+  // Another store belongs to another state folder, whatever its count of starts.
+  if (previous && parseSegmentName(at.file) && path.dirname(at.file) !== path.dirname(previous.at.file)) return false
   return !header.resumes && header.incarnation === (previous ? previous.header.incarnation + 1 : 0)
 }
 

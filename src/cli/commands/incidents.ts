@@ -19,7 +19,7 @@ export const conform: Verb = new Verb(
   .option('--since <time>', 'check from this time or age on, such as 12h or "2027-01-05 23:10"', moment)
   .option('--until <time>', 'check up to this time or age', moment)
   .option('--model <name>', 'check the properties of this model')
-  .option('--mixed', 'nodes may have run corosync between a stop and their next start')
+  .option('--mixed', 'nodes ran corosync at times; conform finds that out by itself, but needs longer')
   .option('--app <file>', "module that implements the spec's extern functions, as for run")
   .option('--map <file>', "mapping from the names in a program's plain traces to those of the spec")
   .option('--schema', 'print the JSON Schema of trace files')
