@@ -176,7 +176,8 @@ function ringNode(world: World, spec: Spec, machine: Machine, connections: Conne
   const stack = isParent
     ? { name: 'CorosyncWhole', machines: controllerParentMachines.map(spec) }
     : { name: 'CorosyncController', machines: controllerMachines.map(spec) }
-  const isOlder = (): boolean => world.clock.now() < (world.setup.upgrades?.get(machine.name) ?? 0)
+  const isOlder = (): boolean =>
+    !machine.isUpgraded && world.clock.now() < (world.setup.upgrades?.get(machine.name) ?? 0)
   const nodeFor = (conf: CorosyncConf): Node =>
     nodeOrThrow(
       configureNode(stack, machine.nodeid, {

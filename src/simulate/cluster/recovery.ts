@@ -1,4 +1,5 @@
 import { type Role, recovered } from '../../../gen/cluster/properties.ts'
+import { oldestProtocol } from '../../../gen/cluster/versions.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import { decrypted } from '../../trace/encrypted.ts'
 import { definitionOf, serialOf } from './cib.ts'
@@ -34,7 +35,8 @@ export function hasRecovered(world: World, { oracle, operator, canFence }: Witne
   for (const site of sites) if (!operator.waiting() && site.machines.some(inMaintenance)) operator.endMaintenance(site)
   if (world.faults.size === 0) for (const one of world.machines.filter(cannotFenceItself)) setPower(world, one, false)
   const wanting = world.machines.find(one => replicatorAt(one)?.wantsCib && isQuorate(one))
-  if (wanting && !operator.waiting()) operator.supplyCib(wanting)
+  if (wanting && replicatorAt(wanting)?.protocol === oldestProtocol) finishUpgrade(world)
+  else if (wanting && !operator.waiting()) operator.supplyCib(wanting)
   const busy = [...world.machines, ...world.sites.flatMap(site => site.remotes)].filter(
     one => !isIdle(world, one, sites.includes(one.site as Site)),
   )
@@ -72,6 +74,14 @@ function cannotFenceItself(machine: Machine): boolean {
   const { site } = machine
   if (site?.noQuorumPolicy !== 'suicide' || site.machines.some(isQuorate)) return false
   return clusterAt(machine)?.cib.panics === true && !reachDevices(site, [machine])
+}
+
+/** A ring with a node of the previous release cannot be given a CIB. */
+function finishUpgrade(world: World): void {
+  for (const machine of world.machines.filter(one => world.setup.upgrades?.has(one.name) && !one.isUpgraded)) {
+    machine.isUpgraded = true
+    setPower(world, machine, false)
+  }
 }
 
 /** A site must recover despite the remaining faults if it has quorum and can fence each node. */
