@@ -140,3 +140,8 @@ test('a ticket whose times are divided by 1,000 is rejected', () => {
   for (const { event } of nodes.flat()) event.time /= 1000
   expect(check(nodes, () => true).rejection.rule).toBe('notEarly')
 })
+
+test.each([0, 2])('a parent or a satellite alone has its properties checked', index => {
+  const verdict = check(run('satellite-adopted'), n => n === index)
+  expect(verdict).toMatchObject({ judgement: 'accepted', properties: expect.arrayContaining(['Bonds', 'RingIds']) })
+})

@@ -12,6 +12,7 @@ import { rec, same, type Value } from '../../../src/core/value.ts'
 import { show } from '../../../src/explore/model/difference.ts'
 import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
+import { daemonStacks } from '../../../src/specs/daemons.ts'
 import { type ConditionWorld, compileConditions } from './conditions.ts'
 import type { PropertyChecker, Violation } from './laws.ts'
 import { actorPrefix, type Reads, readsOf, restrictToActor } from './reads.ts'
@@ -55,7 +56,11 @@ export function modelFor(
     const its = stacksOf(model)
     return its.size === ran.size && [...ran].every(one => its.has(one))
   }
-  const found = models.find(model => matches(model) && model.expect.violated.length === 0)
+  const includes = (model: TModel): boolean =>
+    [...ran].every(one => daemonStacks.includes(one) && stacksOf(model).has(one))
+  const correct = models.filter(model => model.expect.violated.length === 0)
+  // The traces of parents may come without those of their satellites, or the reverse.
+  const found = correct.find(matches) ?? correct.find(includes)
   return found ?? { none: `no model includes ${names}${ran.size > 1 ? ' together' : ''}: no property was checked` }
 }
 
