@@ -32,7 +32,7 @@ export class Causality {
   unmatched = 0
   readonly #options: CausalityOptions
   readonly #links = new Map<NodeId, Map<NodeId, Link>>()
-  /** When each node last received a message of another, and when any node last received an unverified one. */
+  /** When each node last received a message of another or sent an unverified one, and when any node last received an unverified one. */
   readonly #heardAt = new Map<NodeId, number>()
   #unverifiedAt = -Infinity
   /** The latest period in which each node took steps without a long break. A node that was paused still has old messages to read. */
@@ -48,6 +48,7 @@ export class Causality {
     const link = this.#links.get(from)?.get(receiver.header.node)
     if (link?.canArrive(hash)) return 0
     const sender = stretches.get(from)
+    if (mode === 'aligning' && (!sender || sender.phase === 'ended')) return 0
     if (!sender || isExcused || mode === 'aligning' || sender.laws !== receiver.laws) return patience[mode]
     if (this.#isRecordedAt(sender, link, time + receiver.offset)) return Infinity
     if (
@@ -83,6 +84,7 @@ export class Causality {
     if (!sender || !link?.canArrive(hash)) {
       this.isInDoubt = true
       this.#unverifiedAt = receiver.time + receiver.offset
+      this.#heardAt.set(from, this.#unverifiedAt)
       if (sender?.phase === 'running' && sender !== receiver && sender.laws === receiver.laws) this.unmatched++
       return false
     }

@@ -94,6 +94,12 @@ test.each([40, -400, 2000, -2000])('a clock that is %i ms off is measured from t
   expect(Math.abs(verdict.runtime.clockOffset - Math.abs(skew))).toBeLessThan(10)
 })
 
+test.each([700, -700])('a restart with a clock that is %i ms off is accepted beside an untraced node', skew => {
+  const nodes = run('fenced-and-back')
+  for (const { event } of nodes[1]) if (event.time > 3000) event.time += skew
+  expect(report(check(nodes, n => n !== 2))).toMatch(/^\S*accepted/)
+})
+
 test.each([
   ['pair-split', /oneQuorate/],
   ['resource-runs-twice', /once|runsOnce/],

@@ -172,7 +172,7 @@ export class Link {
     this.#latency ??= { time, least: ms, samples: 0 }
     const latency = this.#latency
     latency.least = Math.min(latency.least, ms)
-    if (++latency.samples < 5 || time - latency.time < 10_000) return
+    if (++latency.samples < 20 || time - latency.time < 10_000) return
     this.#latency = undefined
     this.#firstLatency ??= latency
     const within = Math.round(latency.time - this.#firstLatency.time)

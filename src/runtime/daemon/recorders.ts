@@ -31,6 +31,8 @@ export interface Recorders extends Service {
   readonly suspended: () => string | undefined
 }
 
+const traceTime = (): number => performance.timeOrigin + performance.now()
+
 export function recorders(
   {
     folder,
@@ -47,7 +49,7 @@ export function recorders(
   function openStore(name: string | undefined, total: number): TraceStore {
     const limit = (): number => total / stores.length
     const own = path.join(storeFolder(folder), name === undefined ? 'node' : `ticket.${encodeURIComponent(name)}`)
-    const store = new TraceStore({ files: segmentFiles(own, limit), clock, log, limit })
+    const store = new TraceStore({ files: segmentFiles(own, limit), clock, traceTime, log, limit })
     stores.push(store)
     return store
   }
@@ -60,7 +62,6 @@ export function recorders(
       const store = storeLimit === undefined ? undefined : openStore(name, storeLimit)
       const witness = (file || store) && files === realFiles ? new Witness() : undefined
       opened.push(file, store, witness)
-      const traceTime = (): number => performance.timeOrigin + performance.now()
       return { record: file?.record, rotate: file?.rotate, store, witness, traceTime }
     },
     suspended: () => stores.find(one => one.suspended)?.suspended,

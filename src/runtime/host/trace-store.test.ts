@@ -23,10 +23,16 @@ function recording() {
   }
   let [now, timers] = [0, []]
   const clock = { now: () => now, wall: () => now + disk.wall, after: (_, fire) => timers.push(fire) && (() => {}) }
-  const store = new TraceStore({ files, clock, limit: () => 2 ** 28, log: (_, text) => disk.log.push(text) })
-  async function step(seconds, line = 'an event') {
+  const store = new TraceStore({
+    files,
+    clock,
+    traceTime: clock.now,
+    limit: () => 2 ** 28,
+    log: (_, text) => disk.log.push(text),
+  })
+  async function step(seconds, line = 'an event', took = 0) {
     now += seconds * 1000
-    const admitted = store.admits(now, more => [JSON.stringify(more)])
+    const admitted = store.admits(now - took, more => [JSON.stringify(more)])
     if (admitted) store.append(line)
     for (const fire of timers.splice(0)) fire()
     await new Promise(setImmediate)
@@ -43,6 +49,13 @@ test('a segment begins every ten minutes, and when the system clock is set', asy
   disk.wall = -5000
   await step(1)
   expect(headers()).toEqual([{}, {}, { clockStep: -5000 }])
+})
+
+test('a slow first step is no step of the clock', async () => {
+  const { step, headers } = recording()
+  await step(5, 'start', 4000)
+  await step(1)
+  expect(headers()).toEqual([{}])
 })
 
 test('keys are blanked', async () => {

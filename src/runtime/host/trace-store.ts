@@ -9,6 +9,8 @@ type HeaderPieces = (more: Pick<Header, 'gap' | 'clockStep'>) => Iterable<string
 interface StoreOptions {
   readonly files: SegmentFiles
   readonly clock: Clock
+  /** The clock of the events. */
+  readonly traceTime: () => number
   readonly log: Log
   /** The limit on all segments together, in bytes. */
   readonly limit: () => number
@@ -31,6 +33,7 @@ const traffic = { burst: 8 * 2 ** 20, perMs: 64 }
 const maxBacklog = 2 * traffic.burst
 /** A gap of the same cause is logged once in this time. */
 const quietMs = 3_600_000
+const leastStepMs = 1000
 const closeMs = 2000
 
 /** The bounded recording of one host. A step never waits for it: what cannot be written becomes a gap, whose cause the next header has. */
@@ -48,8 +51,6 @@ export class TraceStore {
   #allowance = traffic.burst
   /** The time of the latest event. */
   #time = 0
-  /** The time of the trace, less the monotonic clock. */
-  #origin = -Infinity
 
   constructor(options: StoreOptions) {
     this.#options = options
@@ -67,11 +68,8 @@ export class TraceStore {
     if (this.#gap && (time < this.#gap.until || this.#allowance <= 0 || this.#writing)) return false
     if (this.#allowance <= 0) return this.#suspend('the traffic is too heavy')
     if (this.#backlog > maxBacklog) return this.#suspend('the disk is too slow')
-    const { clock } = this.#options
-    const now = clock.now()
-    this.#origin = Math.max(this.#origin, time - now)
-    const clockStep = Math.round(clock.wall() - now - this.#origin)
-    if (this.#isSegmentDue(clockStep)) this.#beginSegment(Math.abs(clockStep) > 1000 ? clockStep : 0, header)
+    const clockStep = this.#clockStep()
+    if (this.#isSegmentDue(clockStep)) this.#beginSegment(Math.abs(clockStep) > leastStepMs ? clockStep : 0, header)
     return true
   }
 
@@ -99,9 +97,18 @@ export class TraceStore {
     await awaitWithTimeout(this.#options.clock, closeMs, finish())
   }
 
+  /** A pause between the readings of the two clocks would look like a step, so a change is read again. */
+  #clockStep(): number {
+    const { clock, traceTime } = this.#options
+    const step = clock.wall() - traceTime()
+    return Math.round(
+      Math.abs(step - (this.#segment?.clockStep ?? 0)) > leastStepMs ? clock.wall() - traceTime() : step,
+    )
+  }
+
   #isSegmentDue(clockStep: number): boolean {
     const segment = this.#segment
-    if (!segment || Math.abs(clockStep - segment.clockStep) > 1000) return true
+    if (!segment || Math.abs(clockStep - segment.clockStep) > leastStepMs) return true
     // A large state is repeated less often, so that it takes at most a fifth of the text.
     if (segment.length < Math.min(4 * this.#headerLength, longestLine)) return false
     const isFull = segment.length >= segmentLength || segment.bytes >= this.#options.limit() / 8

@@ -56,7 +56,7 @@ function networkLine({ messages, lost, duplicated, reordered, dropped, assumptio
 function clockLine({ clockOffset, drift, assumptions }: RuntimeSummary): string {
   const offset = clockOffset > 0 ? `at least ${clockOffset} ms apart` : 'no offset seen'
   const rate = drift
-    ? `a drift of up to ${drift.ms} ms in ${Math.round(drift.within / 1000)} s`
+    ? `drift and changes of latency of up to ${drift.ms} ms in ${Math.round(drift.within / 1000)} s`
     : 'too few messages to measure drift'
   return `clocks: ${offset}, ${rate} (${assumptions.clocks})`
 }
