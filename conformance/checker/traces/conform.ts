@@ -39,6 +39,8 @@ export function conform(files: readonly string[], laws: Laws, selection: Selecti
     if ('judgement' in end) return end
     lessons.alignedUntil = ++alignments < maxAlignments ? end.doubtAt + alignmentMs : Infinity
     // No event lies in the window of this pass, so it rejects none.
-    new Pass(laws, lessons, { since: Infinity }, 'aligning').run(chains)
+    const aligning = new Pass(laws, lessons, { since: Infinity }, 'aligning')
+    aligning.run(chains)
+    lessons.offsets = aligning.offsets()
   }
 }

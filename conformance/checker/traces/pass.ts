@@ -7,6 +7,7 @@ import type { Event, Header } from '../../../src/trace/format.ts'
 import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
 import { type BrokenLaw, noteBroken, sayBroken } from '../broken-laws.ts'
+import { Alignment, placeOf } from './alignment.ts'
 import { Causality, type Mode } from './causality.ts'
 import type { Selection } from './conform.ts'
 import { Extent } from './extent.ts'
@@ -31,7 +32,7 @@ export interface Lessons {
   /** The stacks of each release. */
   readonly stacks: Map<Laws, Stack[]>
   /** The offset of each stretch's clock, by the place of its header. */
-  readonly offsets: Map<string, number>
+  offsets: ReadonlyMap<string, number>
   /** The time, by the nodes' own clocks, up to which those offsets were measured. */
   alignedUntil: number
 }
@@ -46,7 +47,6 @@ interface Located {
 
 /** So many unmatched receipts from recorded nodes cannot all have been in flight. */
 const maxUnmatched = 20
-const placeOf = ({ file, line }: LineLocation): string => `${file}:${line}`
 
 /** One pass through the merged events. Those before the window are replayed for their state, and reject nothing. */
 export class Pass {
@@ -66,6 +66,7 @@ export class Pass {
   readonly #causality: Causality
   readonly #judges: Judges
   readonly #extent: Extent
+  readonly #alignment = new Alignment()
   #steps = 0
 
   constructor(laws: Laws, lessons: Lessons, selection: Selection, mode: Mode) {
@@ -98,12 +99,15 @@ export class Pass {
       const end = this.#take(next)
       if (end) return end
       if (this.#mode !== 'aligning' || next.kind !== 'event') continue
-      const { at, offset } = this.#stretchOf(next.event)
-      this.#lessons.offsets.set(placeOf(at), offset)
       if (next.event.time > this.#lessons.alignedUntil && aligned.add(next.event.node).size === this.#stretches.size)
         break
     }
     return this.#verdict()
+  }
+
+  /** The offsets of the clocks, as far as the pass has come. */
+  offsets(): Lessons['offsets'] {
+    return this.#alignment.offsets(this.#stretches.values())
   }
 
   #take(next: Next): End | undefined {
@@ -187,6 +191,7 @@ export class Pass {
     if (phase !== 'running' || !life) return undefined
     this.#causality.ends(stretch)
     this.#extent.ends(stretch)
+    this.#alignment.ends(stretch, this.#stretches.values())
     // The node keeps its state for the rest of the window.
     if (ending === 'window') return undefined
     const failed = this.#judges.of(stretch)?.down(header.node, !life.stopped())
