@@ -8,6 +8,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -56,8 +57,17 @@ function addProgram(to: string): void {
 function addSystemFiles(root: string): void {
   const source = (name: string): string => readFileSync(path.join(packageRoot(), 'src/install', name), 'utf8')
   write(path.join(root, 'usr/bin/muster'), `#!/bin/sh\nexec /${home}/node /${home}/dist/src/cli/main.js "$@"\n`, 0o755)
-  for (const unit of ['muster.service', 'muster-qdevice.service', 'muster-ticket.service'])
-    write(path.join(root, 'lib/systemd/system', unit), source(unit))
+  const [units, timer] = [path.join(root, 'lib/systemd/system'), 'muster-recheck.timer']
+  for (const unit of [
+    'muster.service',
+    'muster-qdevice.service',
+    'muster-ticket.service',
+    'muster-recheck.service',
+    timer,
+  ])
+    write(path.join(units, unit), source(unit))
+  mkdirSync(path.join(units, 'timers.target.wants'))
+  symlinkSync(`../${timer}`, path.join(units, 'timers.target.wants', timer))
   for (const script of ['postinst', 'prerm', 'postrm'])
     write(path.join(root, 'DEBIAN', script), source(`debian/${script}`), 0o755)
   const licences = [path.join(packageRoot(), 'LICENSE'), licenceOfNode()].map(file => readFileSync(file, 'utf8'))

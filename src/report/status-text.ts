@@ -3,15 +3,24 @@ import type { ViewStatus } from '../runtime/groups/view-status.ts'
 import type { LinkStatus } from '../runtime/ring/udp.ts'
 import type { MemberStatus } from '../runtime/tickets/member.ts'
 import type { TicketStatus } from '../runtime/tickets/ticket.ts'
+import { type TracesStatus, verdictText } from '../trace/rechecks.ts'
 
 export function printStatus(status: Status | MemberStatus): string {
   const counted = 'satellite' in status ? 'connections' : 'datagrams'
   const rows = [
     ...('tickets' in status ? memberRows(status) : status.satellite ? ownSatelliteRows(status) : nodeRows(status)),
+    ...(status.traces ? traceRows(status.traces) : []),
     ...Object.entries(status.counters).map(([reason, count]) => [`${counted}: ${reason}`, count] as const),
   ]
   const width = Math.max(...rows.map(([name]) => name.length))
   return rows.map(([name, value]) => `${name.padEnd(width)}  ${value}\n`).join('')
+}
+
+function traceRows({ recordings, gap }: TracesStatus): (readonly [string, string])[] {
+  return [
+    ...recordings.map(one => [one.name === 'node' ? 'trace' : `trace of ${one.name}`, verdictText(one)] as const),
+    ...(gap === undefined ? [] : [['recording', `SUSPENDED, because ${gap}`] as const]),
+  ]
 }
 
 function memberRows({

@@ -1,4 +1,5 @@
 import { moment } from './moment.ts'
+import { Noun } from './noun.ts'
 import { json, repeated, setExitCode, spec, Verb } from './verb.ts'
 
 export const conform: Verb = new Verb(
@@ -32,3 +33,24 @@ export const show: Verb = new Verb(
 )
   .option('--report <format[=file]>', 'html, shiviz or mermaid; may be repeated', repeated, [])
   .action(async (files, options) => setExitCode((await import('../show.ts')).run(files, options)))
+
+const states = [
+  '--state <folder>',
+  'a state folder; may be repeated (default: those of the installed daemons)',
+  repeated,
+] as const
+
+const runRecheck: Verb = new Verb('run', 'check the new records, as muster-recheck.timer does', 'muster recheck run')
+  .option(...states)
+  .option(...json)
+  .action(async options => setExitCode((await import('../recheck/recheck.ts')).run(options)))
+
+export const recheck: Noun = new Noun('recheck', "check this machine's new traces, or clear a rejection", {
+  otherwise: runRecheck,
+  actions: [
+    runRecheck,
+    new Verb('clear', 'clear the rejections, and delete their evidence', 'muster recheck clear')
+      .option(...states)
+      .action(async options => setExitCode((await import('../recheck/recheck.ts')).clear(options))),
+  ],
+})

@@ -37,7 +37,7 @@ const levels: Readonly<Record<Severity, string>> = { error: '<3>', warning: '<4>
 export function logger(self: NodeId, name: string, json: boolean): Log {
   // A line that cannot be written, as on a full disk, is lost. Without a listener, the error would end the process.
   if (process.stderr.listenerCount('error') === 0) process.stderr.on('error', () => undefined)
-  const toJournal = isJournal()
+  const toJournal = isJournal(2)
   return (event, text, severity = 'info') => {
     const time = new Date().toISOString()
     const line = json
@@ -47,10 +47,15 @@ export function logger(self: NodeId, name: string, json: boolean): Log {
   }
 }
 
+/** The prefix that gives a line its severity, if this file descriptor leads to the journal. */
+export function journalPrefix(severity: Severity, descriptor: number): string {
+  return isJournal(descriptor) ? levels[severity] : ''
+}
+
 /** systemd.exec(5), `$JOURNAL_STREAM`. The variable may be inherited, with stderr redirected. */
-function isJournal(): boolean {
+function isJournal(descriptor: number): boolean {
   if (process.env.JOURNAL_STREAM === undefined) return false
-  const { dev, ino } = fstatSync(2, { bigint: true })
+  const { dev, ino } = fstatSync(descriptor, { bigint: true })
   return process.env.JOURNAL_STREAM === `${dev}:${ino}`
 }
 

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
+import type { TracesStatus } from '../../trace/rechecks.ts'
 import type { Listener } from '../groups/listeners.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
 import { describeViewEvent, type ViewEvent } from '../groups/view-names.ts'
@@ -31,6 +32,8 @@ export interface Status {
   readonly satellites?: Readonly<Record<string, NodeId | null>>
   /** Over knet: each link to each peer. */
   readonly links?: readonly LinkStatus[]
+  /** Absent if recording is off. */
+  readonly traces?: TracesStatus
   /** Milliseconds since its start. */
   readonly uptime: number
   /** Counts of datagrams by outcome. */

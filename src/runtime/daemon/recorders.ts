@@ -9,6 +9,7 @@ import { TraceStore } from '../host/trace-store.ts'
 import { Witness } from '../host/witness.ts'
 import type { Service } from './service.ts'
 import type { System } from './system.ts'
+import { traceVerdicts } from './trace-verdicts.ts'
 
 export interface RecorderOptions {
   /** A file for the full trace. */
@@ -27,8 +28,6 @@ export type RecorderPorts = Pick<Ports, 'record' | 'rotate' | 'store' | 'witness
 export interface Recorders extends Service {
   /** The only host of a daemon has no name. */
   readonly open: (name: string | undefined, trace: string | undefined) => RecorderPorts
-  /** The cause of a present gap in the store. */
-  readonly suspended: () => string | undefined
 }
 
 export function recorders(
@@ -42,13 +41,15 @@ export function recorders(
   { clock, files }: System,
 ): Recorders {
   const stores: TraceStore[] = []
-  const opened: ({ readonly close: () => unknown } | undefined)[] = []
+  const verdicts = traceVerdicts(folder, clock, log, () => stores.find(one => one.suspended)?.suspended)
+  const opened: ({ readonly close: () => unknown } | undefined)[] = [verdicts]
 
   function openStore(name: string | undefined, total: number): TraceStore {
     const limit = (): number => total / stores.length
     const own = path.join(storeFolder(folder), name === undefined ? 'node' : `ticket.${encodeURIComponent(name)}`)
     const store = new TraceStore({ files: segmentFiles(own, limit), clock, log, limit })
     stores.push(store)
+    verdicts.watch(path.basename(own))
     return store
   }
 
@@ -63,7 +64,8 @@ export function recorders(
       const traceTime = (): number => performance.timeOrigin + performance.now()
       return { record: file?.record, rotate: file?.rotate, store, witness, traceTime }
     },
-    suspended: () => stores.find(one => one.suspended)?.suspended,
+    status: verdicts.status,
+    metrics: verdicts.metrics,
     close: () => Promise.all(opened.map(one => one?.close())),
   }
 }

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../core/machine.ts'
 import { masked } from '../../formats/cib/secrets.ts'
+import { verdictText } from '../../trace/rechecks.ts'
 import type { Status } from '../control/event-log.ts'
 import type { FencingEvent } from '../resources/fence-history.ts'
 import type { NodeStatus, ResourceStatus, ResourcesStatus } from '../resources/status.ts'
@@ -39,6 +40,8 @@ export interface Observed {
   readonly events: readonly LoggedEvent[]
 }
 
+const verdictTones = { accepted: 'good', rejected: 'bad', undetermined: 'warning', unchecked: 'quiet' } as const
+
 export function overviewOf(observed: Observed): Overview {
   const { status, nameOf, resources, fencings, events } = observed
   const tables = [
@@ -61,6 +64,11 @@ export function overviewOf(observed: Observed): Overview {
       ]),
     ),
     table('Fencing', ['Time (UTC)', 'Target', 'Action', 'By', 'Result'], fencings.map(fencingRow).reverse()),
+    table(
+      'Trace',
+      ['Recheck'],
+      status.traces?.recordings.map(one => [toned(verdictText(one), verdictTones[one.verdict])]),
+    ),
     table('Recent events', ['Time (UTC)', 'Event'], events.map(one => [timeOf(one.at), one.text]).reverse()),
   ]
   return {
@@ -69,6 +77,7 @@ export function overviewOf(observed: Observed): Overview {
     notes: [
       ...(resources?.waitsFor.length ? [`Waiting for ${resources.waitsFor.join(', ')}`] : []),
       ...(resources?.notes ?? []),
+      ...(status.traces?.gap === undefined ? [] : [`The recording is suspended, because ${status.traces.gap}`]),
     ],
     tables: tables.filter(one => one.rows.length > 0),
   }
@@ -79,6 +88,7 @@ function summaryOf({ status, resources }: Observed): Cell[] {
   return [
     status.quorate ? toned('Quorate', 'good') : toned('No quorum', 'bad'),
     ...(failed > 0 ? [toned(`${failed} resource${failed === 1 ? '' : 's'} with failures`, 'bad')] : []),
+    ...(status.traces?.recordings.some(one => one.rejected) ? [toned('Trace rejected', 'bad')] : []),
     ...(resources && !resources.settled ? [toned('In transition', 'warning')] : []),
     ...(status.totalVotes === undefined ? [] : [`${status.totalVotes} of ${status.expectedVotes} votes`]),
     ...(status.ring === undefined ? [] : [`ring ${status.ring}`]),

@@ -3,9 +3,11 @@
  * carries their messages, and `ticket.ts` connects them to operators and to the site's cluster (`cib.ts`). `clients` serves booth's TCP
  * clients, and `replication` copies resource definitions between sites.
  */
+
 import path from 'node:path'
 import type { NodeId } from '../../core/machine.ts'
 import type { Node } from '../../core/stack.ts'
+import type { TracesStatus } from '../../trace/rechecks.ts'
 import { type Assembly, type Daemon, type DaemonOptions, type ServedHost, startDaemon } from '../daemon/daemon.ts'
 import type { Service } from '../daemon/service.ts'
 import type { Stored } from '../host/store.ts'
@@ -46,6 +48,8 @@ export interface MemberStatus {
   readonly tls?: readonly { readonly address: string; readonly connected: boolean }[]
   /** The latest result for each ticket and site. */
   readonly replication?: readonly string[]
+  /** Absent if recording is off. */
+  readonly traces?: TracesStatus
   readonly counters: Readonly<Record<string, number>>
 }
 
