@@ -14,10 +14,12 @@ import { isFolder } from '../formats/input/archive.ts'
 import { outputIn } from '../formats/input/decoded.ts'
 import { hasLogLines, hasStatus, isLog, looksLikeMembership, noLog, notTrace } from '../formats/input/detect.ts'
 import { decompressedHeadOf, statsOf, withFiles } from '../formats/input/files.ts'
+import { isMusterReport } from '../formats/input/muster-report.ts'
 import { withoutMarkdown } from '../formats/input/plain-line.ts'
 import { collectedIn } from '../formats/input/support.ts'
 import { type InputSources, withReplays } from './conform/replays.ts'
 import { conformSupport } from './conform/support.ts'
+import type { TraceAnswer } from './explain-traces.ts'
 import { newestCib } from './shared/newest-cib.ts'
 import { logFileOf, readLogSources } from './shared/read-logs.ts'
 import { refuse } from './shared/refuse.ts'
@@ -41,21 +43,32 @@ export function explainFiles(given: readonly string[], options: ExplainOptions):
   return withFiles(given, async (files, nameOf) => {
     const missing = files.find(one => !statsOf(logFileOf(one).file))
     if (missing !== undefined) return refuse(`${missing} is neither a file nor a diagnostic code`)
+    const traces = await tracesIn(
+      files.filter(one => isFolder(one) || isMusterReport(one)),
+      nameOf,
+    )
     // An archive that was read in part still has an answer, so its gaps do not change the exit code.
     let code: number | undefined
     const explainAll = async (found: readonly string[], sources: InputSources) => {
-      code = await explain(found, files, sources, nameOf, options)
+      code = await explain(found, files, sources, nameOf, options, traces)
       return code
     }
     const collected = files.filter(isFolder).flatMap(collectedIn)
-    const refused = await conformSupport([...files, ...collected], explainAll, [
-      'log',
-      'status',
-      'possible-status',
-      'corosync',
-      'cib',
-    ])
+    const kinds = ['log', 'status', 'possible-status', 'corosync', 'cib'] as const
+    const refused = await conformSupport([...files, ...collected], explainAll, kinds, traces ? 'check' : 'refuse')
     return code ?? refused
+  })
+}
+
+/** The checker is loaded only if there are traces. */
+async function tracesIn(
+  reports: readonly string[],
+  nameOf: (file: string) => string,
+): Promise<TraceAnswer | undefined> {
+  if (reports.length === 0) return undefined
+  return (await import('./conform/recordings.ts')).withRecordings(reports, nameOf, async stored => {
+    for (const line of stored.omissions) process.stderr.write(`muster: ${line}\n`)
+    return stored.recordings.length > 0 ? (await import('./explain-traces.ts')).explainTraces(stored) : undefined
   })
 }
 
@@ -65,6 +78,7 @@ async function explain(
   sources: InputSources,
   nameOf: (file: string) => string,
   options: ExplainOptions,
+  traces: TraceAnswer | undefined,
 ): Promise<number> {
   const logs: string[] = []
   const statuses: StatusText[] = []
@@ -115,8 +129,10 @@ async function explain(
   const text = configuration
     ? report + configurationHint(configuration.file)
     : report.trimEnd() || 'No answer: no event or fault was recognised in these files.'
-  process.stdout.write(`${options.json ? JSON.stringify({ version: 1, incident, now }, null, 2) : text}\n`)
-  return report === '' ? 2 : 0
+  const whole = traces ? `${report.trimEnd() || 'No event or fault was recognised in a log.'}\n\n${traces.text}` : text
+  const json = { version: 1, incident, now, traces: traces?.verdicts }
+  process.stdout.write(`${options.json ? JSON.stringify(json, null, 2) : whole}\n`)
+  return report === '' && !traces ? 2 : 0
 }
 
 /** Returns the resources for which the scheduler has logged that it found no node, the latest first. */

@@ -1,5 +1,5 @@
 import { merge } from '../../conformance/checker/traces/merge.ts'
-import { chainsOf } from '../../conformance/checker/traces/segments.ts'
+import { chainsOf, firstHeaderOf } from '../../conformance/checker/traces/segments.ts'
 import { diagnose } from '../diagnose/diagnosis.ts'
 import { lanesOf } from '../diagnose/report/lanes.ts'
 import { pictureOf } from '../diagnose/report/picture.ts'
@@ -8,17 +8,22 @@ import { isPlainTrace, notTrace, recordingKind } from '../formats/input/detect.t
 import { withFiles } from '../formats/input/files.ts'
 import { inputName } from '../formats/input/series.ts'
 import { printDiagnostics } from '../lang/print-diagnostic.ts'
+import type { ExcerptOptions } from '../report/excerpt.ts'
 import { lanesHtml } from '../report/lanes.ts'
 import { storyOfTrace } from '../report/story-of-trace.ts'
 import { draw, drawings, parseReportRequest, viewerParts, writeOutput } from '../search/reports.ts'
-import type { Event, Header } from '../trace/format.ts'
+import { compactVersion, type Event, type Header } from '../trace/format.ts'
+import { type Stored, withRecordings } from './conform/recordings.ts'
 import { type InputSources, withReplays } from './conform/replays.ts'
 import { conformSupport } from './conform/support.ts'
 import { logFileOf, readLogSources } from './shared/read-logs.ts'
 import { refuse } from './shared/refuse.ts'
 import { misuse } from './shared/verdict-code.ts'
+import { hasWindow, isReversed, onlyTraces } from './shared/window.ts'
 
-interface ShowOptions {
+interface ShowOptions extends ExcerptOptions {
+  readonly logs?: boolean
+  readonly recording?: string
   readonly report: readonly string[]
 }
 
@@ -39,24 +44,16 @@ export async function run(files: readonly string[], options: ShowOptions): Promi
       return misuse
     }
   const drawn = wanted.flatMap(one => (one ? [{ ...one, format: one.format as Format }] : []))
-  const code = await withFiles(files, async (given, nameOf) => {
-    const recordings = given.filter(one => inputName(one) === undefined)
-    if (recordings.length === 0) return refuse('pe-input files are drawn with the log that names them: give that too')
-    if (recordings.some(one => isFolder(one) || isArchive(one)))
-      return await conformSupport(given, (logs, sources, gaps) =>
-        showLogs(logs, drawn, { title, nameOf, gaps, sources }),
-      )
-    const plain = recordings.find(isPlainTrace)
-    if (plain !== undefined)
-      return refuse(`${nameOf(plain)} is a plain trace, which cannot be drawn: check it with muster conform`)
-    const logs = recordings
-      .map(logFileOf)
-      .every(({ file, node }) => node !== undefined || recordingKind(file) === 'log')
-    const sources = { files: given.filter(one => !recordings.includes(one)), reports: [] }
-    return logs
-      ? await showLogs(recordings, drawn, { title, nameOf, gaps: [], sources })
-      : showTraces(recordings, drawn, title, nameOf)
-  })
+  if (isReversed(options)) return refuse('--since is after --until')
+  const code = await withFiles(files, (given, nameOf) =>
+    options.logs
+      ? showFiles(given, drawn, { title, nameOf }, options)
+      : withRecordings(given, nameOf, stored =>
+          stored.recordings.length > 0
+            ? showStored(stored, drawn, title, options)
+            : showFiles(given, drawn, { title, nameOf }, options),
+        ),
+  )
   if (code === 0 && drawn.length === 0) process.stderr.write('muster: nothing was drawn: add --report html=FILE\n')
   return code
 }
@@ -67,6 +64,63 @@ interface Source {
   /** Messages about the parts of an archive that could not be read. */
   readonly gaps: readonly string[]
   readonly sources: InputSources
+}
+
+async function showStored(
+  { recordings, others, omissions, unread }: Stored,
+  drawn: readonly Drawing[],
+  title: string,
+  options: ShowOptions,
+): Promise<number> {
+  if (others.length > 0) return refuse(`${others[0]} has no trace store: draw it separately`)
+  const names = recordings.map(one => one.name)
+  const chosen = recordings.find(one => one.name === (options.recording ?? names[0]))
+  if (!chosen) return refuse(`there is no recording ${options.recording}; found ${names.join(', ')}`)
+  for (const line of [...omissions, ...unread]) process.stderr.write(`muster: ${line}\n`)
+  if (names.length > 1 && options.recording === undefined)
+    process.stderr.write(`muster: ${chosen.name} is drawn; --recording selects ${names.slice(1).join(', ')}\n`)
+  return await showReplay(chosen.files, drawn, title.length > 100 ? `${chosen.files.length} segments` : title, options)
+}
+
+async function showReplay(
+  files: readonly string[],
+  drawn: readonly Drawing[],
+  title: string,
+  options: ExcerptOptions,
+): Promise<number> {
+  const story = await (await import('./show-replay.ts')).replayedStory(title, files, options)
+  if (typeof story === 'string') return refuse(story)
+  for (const { format, file } of drawn) writeOutput(file, draw(format, story))
+  return 0
+}
+
+async function showFiles(
+  given: readonly string[],
+  drawn: readonly Drawing[],
+  { title, nameOf }: Pick<Source, 'title' | 'nameOf'>,
+  options: ShowOptions,
+): Promise<number> {
+  if (options.recording !== undefined || options.allSteps)
+    return refuse('--recording and --all-steps apply only to trace stores')
+  const recordings = given.filter(one => inputName(one) === undefined)
+  if (recordings.length === 0) return refuse('pe-input files are drawn with the log that names them: give that too')
+  if (recordings.some(one => isFolder(one) || isArchive(one)))
+    return hasWindow(options)
+      ? refuse(onlyTraces)
+      : await conformSupport(given, (logs, sources, gaps) => showLogs(logs, drawn, { title, nameOf, gaps, sources }))
+  const plain = recordings.find(isPlainTrace)
+  if (plain !== undefined)
+    return refuse(`${nameOf(plain)} is a plain trace, which cannot be drawn: check it with muster conform`)
+  const sources = { files: given.filter(one => !recordings.includes(one)), reports: [] }
+  if (recordings.map(logFileOf).every(({ file, node }) => node !== undefined || recordingKind(file) === 'log'))
+    return hasWindow(options)
+      ? refuse(onlyTraces)
+      : await showLogs(recordings, drawn, { title, nameOf, gaps: [], sources })
+  if (options.logs) return refuse('--logs does not apply to traces')
+  const isCompact = recordings.some(one => firstHeaderOf([one])?.version === compactVersion)
+  return hasWindow(options) || isCompact
+    ? await showReplay(recordings, drawn, title, { ...options, allSteps: true })
+    : showTraces(recordings, drawn, title, nameOf)
 }
 
 async function showLogs(

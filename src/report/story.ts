@@ -6,6 +6,7 @@ export interface Story {
   readonly title: string
   /** The violated property. A recorded trace has none. */
   readonly property?: string
+  /** The text of that property, or a note about a trace. */
   readonly text?: string
   readonly nodes: readonly number[]
   readonly steps: readonly StoryStep[]
@@ -40,4 +41,6 @@ export interface NodeSnapshot {
   readonly phase: string
   /** The state fields by name, formatted in the syntax of the spec language. */
   readonly fields: Readonly<Record<string, string>>
+  /** Whether `fields` leaves out those that equal the node's previous picture. */
+  readonly partial?: boolean
 }

@@ -1,3 +1,4 @@
+import { Option } from 'commander'
 import { moment } from './moment.ts'
 import { Noun } from './noun.ts'
 import { json, repeated, setExitCode, spec, Verb } from './verb.ts'
@@ -7,6 +8,7 @@ export const conform: Verb = new Verb(
   'explain corosync logs; check logs, packet captures, traces and pe-input files against the specs',
   'journalctl -u corosync | muster conform -',
   'muster conform report.tar.bz2',
+  'muster conform /var/lib/muster --since 2h',
   'muster conform ring.pcap --authkey authkey',
 )
   .option(...json)
@@ -32,6 +34,17 @@ export const show: Verb = new Verb(
   'muster show traces/split-and-heal.accepted.jsonl --report html=run.html',
 )
   .option('--report <format[=file]>', 'html, shiviz or mermaid; may be repeated', repeated, [])
+  .addOption(
+    new Option('--logs', 'draw the logs of an archive or folder that also has traces').conflicts([
+      'recording',
+      'allSteps',
+    ]),
+  )
+  .optionsGroup('For traces:')
+  .option('--since <time>', 'draw from this time or age on, such as 12h or "2027-01-05 23:10"', moment)
+  .option('--until <time>', 'draw up to this time or age', moment)
+  .option('--recording <name>', "which recording of a store, such as ticket.shop (default: the ring's)")
+  .option('--all-steps', 'also draw the repeated steps of a store, such as the rotation of the token')
   .action(async (files, options) => setExitCode((await import('../show.ts')).run(files, options)))
 
 const states = [
@@ -54,3 +67,26 @@ export const recheck: Noun = new Noun('recheck', "check this machine's new trace
       .action(async options => setExitCode((await import('../recheck/recheck.ts')).clear(options))),
   ],
 })
+
+export const report: Verb = new Verb(
+  'report',
+  'collect the traces, logs, status and configuration of all nodes in one archive',
+  'muster report --since 12h',
+  'muster report --since "2027-01-05 23:00" --until "2027-01-06 01:00" --output night.tar.gz',
+)
+  .addOption(
+    new Option('--since <time>', 'collect from this time or age on').argParser(moment).default(moment('12h'), '12h'),
+  )
+  .option('--until <time>', 'collect up to this time or age', moment)
+  .option('--output <file>', 'the archive, or - for standard output (default: muster-report-TIME.tar.gz)')
+  .option(
+    '--node <[user@]host>',
+    'collect this other machine; may be repeated (default: all of the configuration)',
+    repeated,
+  )
+  .addOption(new Option('--local', 'collect only this machine').conflicts('node'))
+  .optionsGroup('For other paths, on every machine:')
+  .option(...states)
+  .option('--config <file>', 'the corosync.conf or booth.conf; may be given for each', repeated)
+  .option('--log <file>', 'take this log instead of the journal; may be repeated', repeated)
+  .action(async options => setExitCode((await import('../report/report.ts')).run(options)))

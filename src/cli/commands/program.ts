@@ -4,7 +4,7 @@ import { check } from './check.ts'
 import { cib, tools } from './cib.ts'
 import { agent, constraint, names } from './configure.ts'
 import { cluster, node, satellite } from './daemons.ts'
-import { conform, recheck, show } from './incidents.ts'
+import { conform, recheck, report, show } from './incidents.ts'
 import { explain, tour } from './learning.ts'
 import type { Definition } from './noun.ts'
 import { quorum, reload, satellites, status } from './operating.ts'
@@ -42,7 +42,7 @@ const manualPages: Verb = new Verb('manual-pages <folder> <manual>', 'write the 
 /** All commands by use, in the order of `muster --help` and of the command reference. */
 export const commands: Readonly<Record<string, readonly Definition[]>> = {
   'Check a cluster or a model': [check, policy, simulate, cluster],
-  'Explain an incident': [explain, conform, show, recheck],
+  'Explain an incident': [report, explain, conform, show, recheck],
   'Run a cluster': [setup, node, satellite, reload, tools, certificates],
   'Operate a cluster': [status, resource, constraint, agent, maintenance, fence, property, cib, quorum, ticket],
   'Write a protocol': [newProject, test, evidence, mutate, run, gen, fmt, lsp],

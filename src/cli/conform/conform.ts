@@ -9,10 +9,15 @@ import { withFiles } from '../../formats/input/files.ts'
 import { seriesIn } from '../../formats/input/series.ts'
 import { isReport } from '../../formats/input/support.ts'
 import { loadSpecs, loadUsed, packageRoot, readSources, shippedFolder } from '../../specs/load.ts'
+import { parseSegmentName } from '../../trace/segments.ts'
 import { logFileOf } from '../shared/read-logs.ts'
+import { refuse } from '../shared/refuse.ts'
+import { hasWindow, isReversed, onlyTraces } from '../shared/window.ts'
 import { conformLogs, incidentIn } from './logs.ts'
 import type { ConformOptions } from './options.ts'
+import { withRecordings } from './recordings.ts'
 import type { InputSources } from './replays.ts'
+import { conformStored } from './stored.ts'
 import { conformSupport } from './support.ts'
 import { checkTraceFiles, programOf } from './traces.ts'
 
@@ -32,28 +37,43 @@ export async function run(files: readonly string[], options: ConformOptions): Pr
     )
     return 4
   }
-  return await withFiles(files, async (paths, nameOf) => {
-    const series = paths.some(isArchive) ? undefined : seriesIn(paths)
-    const conformReports = () =>
-      conformSupport(paths, (logs, sources) => conformLogFiles(logs, options, nameOf, sources))
-    if (!series)
-      return await (paths.some(one => isFolder(one) || isArchive(one))
-        ? conformReports()
-        : conformFiles(paths, options, nameOf))
-    const other = (['app', 'authkey', 'config', 'explain', 'map', 'mixed', 'model', 'spec'] as const).find(
-      name => options[name],
-    )
-    if (other !== undefined) return misuse(`muster: --${other} does not apply to pe-input files\n`)
-    // The incident is reported first, but only the transitions determine the verdict.
-    let incident: Diagnosis | undefined
-    if (series.logs.length > 0 && !options.json && paths.every(isReport)) await conformReports()
-    else if (series.logs.length > 0)
-      await conformSupport(paths, async (logs, sources) => {
-        incident = await incidentIn(logs.map(logFileOf), nameOf, sources)
-        return 0
-      })
-    return (await import('./transitions.ts')).conformTransitions(series, options.json === true, nameOf, incident)
-  })
+  if (isReversed(options)) return refuse('--since is after --until')
+  return await withFiles(files, (paths, nameOf) =>
+    withRecordings(paths, nameOf, async stored => {
+      // Segments may be given together with the trace files of other nodes.
+      const isMixed =
+        stored.others.length > 0 && paths.every(one => parseSegmentName(one) || stored.others.includes(one))
+      if (stored.recordings.length > 0 && !isMixed) return await conformStored(stored, options)
+      if (stored.hasReport)
+        for (const line of [...stored.omissions, 'the report has no traces']) process.stderr.write(`muster: ${line}\n`)
+      return await conformOthers(paths, options, nameOf)
+    }),
+  )
+}
+
+async function conformOthers(
+  paths: readonly string[],
+  options: ConformOptions,
+  nameOf: (file: string) => string,
+): Promise<number> {
+  const series = paths.some(isArchive) ? undefined : seriesIn(paths)
+  const hasReports = paths.some(one => isFolder(one) || isArchive(one))
+  if ((series || hasReports) && hasWindow(options)) return refuse(onlyTraces)
+  const conformReports = () => conformSupport(paths, (logs, sources) => conformLogFiles(logs, options, nameOf, sources))
+  if (!series) return await (hasReports ? conformReports() : conformFiles(paths, options, nameOf))
+  const other = (['app', 'authkey', 'config', 'explain', 'map', 'mixed', 'model', 'spec'] as const).find(
+    name => options[name],
+  )
+  if (other !== undefined) return misuse(`muster: --${other} does not apply to pe-input files\n`)
+  // The incident is reported first, but only the transitions determine the verdict.
+  let incident: Diagnosis | undefined
+  if (series.logs.length > 0 && !options.json && paths.every(isReport)) await conformReports()
+  else if (series.logs.length > 0)
+    await conformSupport(paths, async (logs, sources) => {
+      incident = await incidentIn(logs.map(logFileOf), nameOf, sources)
+      return 0
+    })
+  return (await import('./transitions.ts')).conformTransitions(series, options.json === true, nameOf, incident)
 }
 
 async function conformFiles(
@@ -65,6 +85,7 @@ async function conformFiles(
   const plain = options.map !== undefined || files.some(isPlainTrace)
   const kinds = files.map(file => (plain ? 'trace' : kindOf(file)))
   const [kind = 'trace'] = kinds
+  if (hasWindow(options) && kinds.some(one => one !== 'trace')) return refuse(onlyTraces)
   const statuses = files.filter((file, i) => kinds[i] === 'trace' && hasStatus(file))
   if (statuses.length > 0 && kinds.includes('log') && !options.json) {
     const code = await conformFiles(

@@ -14,6 +14,7 @@ export async function conformSupport(
   given: readonly string[],
   check: (logs: readonly string[], sources: InputSources, gaps: readonly string[]) => Promise<number>,
   kinds: readonly (SupportKind | undefined)[] = ['log'],
+  ifNone: 'refuse' | 'check' = 'refuse',
 ): Promise<number> {
   const reports = given.filter(one => isFolder(one) || isArchive(one))
   const options = { reduce: sieved, spare: isSavedInput, anyName: true }
@@ -26,7 +27,7 @@ export async function conformSupport(
   for (const gap of gaps) process.stderr.write(`muster: ${gap}\n`)
   const others = given.filter(one => !reports.includes(one))
   const logs = [...files, ...others.filter(one => inputName(one) === undefined)]
-  if (logs.length === 0)
+  if (logs.length === 0 && ifNone === 'refuse')
     return refuse(
       `no log of a cluster was found in ${reports.join(', ')}; name its files if they have unusual names, or for configurations use muster check`,
     )

@@ -45,6 +45,8 @@ interface Contents {
 interface WalkOptions {
   /** Filters the content of a wanted member before it is stored. */
   readonly reduce?: (plain: Pieces) => Pieces
+  /** Takes the wanted members of tarballs as they are, in place of storing them. */
+  readonly divert?: (label: string, pieces: Pieces) => Promise<void>
   /** Reads a compressed file that is given directly, whatever its name. */
   readonly anyName?: boolean
   /** Selects small files to keep in case they are needed later, which avoids a second pass. */
@@ -246,7 +248,8 @@ class Walk {
         if (type !== 'directory' && this.#needs(name)) this.#account(archive, name, entry.header)
         if (!isRegular(entry.header) || size === 0) entry.resume()
         else if (tarName.test(name)) await this.#member(label, entry, all => this.tar(label, all, depth + 1))
-        else if (this.#wanted(name)) await this.#member(label, entry, all => this.#hold(label, all))
+        else if (this.#wanted(name))
+          await this.#member(label, entry, all => this.#options.divert?.(label, all) ?? this.#hold(label, all))
         else if (this.#spares(name, size)) await this.#member(label, entry, all => this.#holdUnchanged(label, all))
         else entry.resume()
       }

@@ -39,6 +39,13 @@ function pictureAt(node, step) {
   return history[low].picture
 }
 
+function fieldsAt(node, step) {
+  let fields = {}
+  for (const { from, picture } of histories[node])
+    if (from <= Math.max(step, -1)) fields = Object.assign(picture.partial ? fields : {}, picture.fields)
+  return fields
+}
+
 function kindOf(name) {
   return name.replace(/\(.*$/s, '')
 }
@@ -243,7 +250,9 @@ function html(name, text, ...inside) {
 function panel() {
   const step = story.steps[chosen]
   const found = [html('h2', step ? `${chosen + 1}. ${step.text}` : 'Before the first step')]
-  if (step?.time !== undefined) found.push(html('p', `at ${step.time} ms`))
+  // A simulated run counts from 0, and a real one from 1970.
+  if (step?.time !== undefined)
+    found.push(html('p', `at ${step.time > 1e12 ? new Date(step.time).toJSON() : `${step.time} ms`}`))
   if (step?.takes)
     found.push(
       html(
@@ -265,16 +274,16 @@ function panel() {
 }
 
 function nodePanel(node, step) {
-  const [now, before] = [pictureAt(node, chosen), pictureAt(node, chosen - 1)]
+  const [now, before] = [pictureAt(node, chosen), fieldsAt(node, chosen - 1)]
   const details = html('details')
   const violates = story.property !== undefined && chosen === story.steps.length - 1
   details.open = violates || (step === undefined ? node === 0 : step.pictures.some(one => one.node === node))
   const state = now.up ? now.phase : 'down'
   details.append(html('summary', `node ${story.nodes[node]}${state ? `: ${state}` : ''}`))
   const table = html('table')
-  for (const [name, value] of Object.entries(now.fields)) {
+  for (const [name, value] of Object.entries(fieldsAt(node, chosen))) {
     const row = html('tr', undefined, html('td', name), html('td', value))
-    if (before.fields[name] !== value) row.className = 'changed'
+    if (before[name] !== value) row.className = 'changed'
     table.append(row)
   }
   details.append(table)
@@ -316,7 +325,8 @@ function boxes(id, names, set, label) {
 // ------------------------------------------------------------------ the page
 
 by('title').textContent = story.title
-by('what').textContent = story.property === undefined ? '' : `${story.property} is violated: ${story.text}`
+by('what').textContent =
+  story.property === undefined ? (story.text ?? '') : `${story.property} is violated: ${story.text}`
 boxes(
   'nodes',
   story.nodes.map((id, i) => [i, String(id)]),
