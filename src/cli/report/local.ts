@@ -9,6 +9,7 @@ import { resourcesText } from '../../report/resources-text.ts'
 import { printStatus } from '../../report/status-text.ts'
 import { ask, controlPath } from '../../runtime/control/control.ts'
 import type { Status } from '../../runtime/control/event-log.ts'
+import { systemFolders } from '../../runtime/control/state-folder.ts'
 import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { packageVersion } from '../../specs/project.ts'
 import { recheckFolder, verdictFile } from '../../trace/rechecks.ts'
@@ -50,7 +51,11 @@ export async function* localMembers(options: ReportOptions, problems: string[]):
   for (const [i, state] of states.entries()) {
     const [folder, cib] = [i === 0 ? 'state' : `state-${i + 1}`, cibs.get(state)]
     if (cib) yield { name: `${folder}/cib.xml`, content: maskedCib(cib, conceal) }
-    for (const part of [statusOf(state, conceal), tracesOf(state, options), rechecksOf(state, conceal)])
+    const isWithheld = !cib && !options.traceSecrets && isBelowPacemaker(state)
+    if (isWithheld)
+      problems.push("the traces are left out, since they have Pacemaker's CIB in clear: --trace-secrets takes them")
+    const traces = isWithheld ? [] : [tracesOf(state, options), rechecksOf(state, conceal)]
+    for (const part of [statusOf(state, conceal), ...traces])
       for await (const { name, content } of attempt(state, part)) yield { name: `${folder}/${name}`, content }
   }
 }
@@ -59,6 +64,15 @@ export function machineId({ state }: ReportOptions): string {
   const interfaces = Object.values(networkInterfaces()).map(all => all?.[0]?.mac)
   const facts = [hostname(), interfaces, stateFolders(state).map(one => path.resolve(one))]
   return createHash('sha256').update(JSON.stringify(facts)).digest('hex').slice(0, 16)
+}
+
+/** Pacemaker sends its CIB through a process group. Masked messages could not be replayed. */
+function isBelowPacemaker(state: string): boolean {
+  return (
+    path.resolve(state) === systemFolders.node &&
+    existsSync(storeFolder(state)) &&
+    existsSync('/var/lib/pacemaker/cib/cib.xml')
+  )
 }
 
 function versions(): string {

@@ -3,6 +3,7 @@ export interface ReportOptions {
   readonly until?: number
   readonly output?: string
   readonly local?: boolean
+  readonly traceSecrets?: boolean
   readonly node?: readonly string[]
   readonly state?: readonly string[]
   readonly config?: readonly string[]

@@ -66,7 +66,8 @@ function commandOf(options: ReportOptions): string {
   const files = (['state', 'config', 'log'] as const).flatMap(flag =>
     (options[flag] ?? []).flatMap(one => [`--${flag}`, path.resolve(one)]),
   )
-  return ['muster', 'report', '--local', '--output', '-', ...times, ...files].map(shellWord).join(' ')
+  const secrets = options.traceSecrets ? ['--trace-secrets'] : []
+  return ['muster', 'report', '--local', '--output', '-', ...times, ...files, ...secrets].map(shellWord).join(' ')
 }
 
 async function download({ name, address }: Peer, command: string, archive: string, maxBytes: number): Promise<void> {
