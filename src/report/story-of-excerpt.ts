@@ -41,7 +41,7 @@ export function storyOfExcerpt(title: string, excerpt: Excerpt, marks: readonly 
     return {
       ...step,
       text: `${clockOf(event.time)} node ${event.node}: ${mark ?? cut(summaryOf(step.text))}`,
-      changes: step.changes.map(one => one.split(' → ').map(cut).join(' → ')),
+      changes: mark ? [] : step.changes.map(one => one.split(' → ').map(cut).join(' → ')),
       sends: step.sends.map(one => ({ ...one, name: cut(one.name) })),
       pictures,
       ...(takes && sent !== undefined && { takes: { ...takes, sent, name: cut(takes.name) } }),

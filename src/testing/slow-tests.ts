@@ -21,6 +21,7 @@ export const slowTests: readonly string[] = [
   'src/cli/cluster/verdicts.test.ts',
   'src/cli/evidence.test.ts',
   'src/cli/node/network.test.ts',
+  'src/cli/report/report.test.ts',
   'src/cli/resources/configure/configure.test.ts',
   'src/cli/simulate/simulate.test.ts',
   'src/client/client.test.ts',
