@@ -73,11 +73,16 @@ export async function checkTraceFiles(
   return unlessExtern({ ...judgement, notes: [...judgement.notes, ...notes] })
 }
 
+/** A recheck or a report has several runs to check, and loading takes longer than most of them. */
+let daemonSpecs: Promise<Specs> | undefined
+
 function specsFor(headers: readonly Header[], own: boolean, { spec, model, app }: TraceOptions): Promise<Specs> {
   if (own || spec !== undefined) return loadSpecs(spec)
   const ofDaemons =
     headers.length > 0 && headers.every(one => one.model === undefined && daemonStacks.includes(one.stack))
-  return ofDaemons && model === undefined && app === undefined ? loadDaemonSpecs() : loadSpecs(shippedFolder())
+  if (!ofDaemons || model !== undefined || app !== undefined) return loadSpecs(shippedFolder())
+  daemonSpecs ??= loadDaemonSpecs()
+  return daemonSpecs
 }
 
 async function provideFrom(app: string, program: TProgram): Promise<string | undefined> {
