@@ -8,6 +8,7 @@ import { drbdScenarios } from './drbd.ts'
 import { firstCluster } from './first-cluster.ts'
 import { gfs2 } from './gfs2.ts'
 import { loadScenarios } from './load.ts'
+import { recording } from './recording.ts'
 import { sbdScenarios } from './sbd.ts'
 import type { Scenario } from './scenario.ts'
 import { systemdScenarios } from './systemd.ts'
@@ -19,6 +20,7 @@ const scenarios: readonly Scenario[] = [
   ...loadScenarios,
   ...packageScenarios,
   firstCluster,
+  recording,
   ...drbdScenarios,
   gfs2,
   ...sbdScenarios,
