@@ -6,21 +6,26 @@ import { type Mark, storyOfExcerpt } from '../report/story-of-excerpt.ts'
 import { utcText } from '../trace/rechecks.ts'
 import { checkTraceFiles } from './conform/traces.ts'
 
+export interface ReplayOptions extends ExcerptOptions {
+  readonly spec?: string
+}
+
 /** Replays traces for a drawing, since a store has only the inputs of its steps. Returns a text if there is nothing to draw. */
 export async function replayedStory(
   title: string,
   files: readonly string[],
-  options: ExcerptOptions,
+  options: ReplayOptions,
 ): Promise<Story | string> {
-  const { since, until } = options
+  const { since, until, spec } = options
   let excerpt = new Excerpt(options)
   const visitor = (): Excerpt['add'] => {
     excerpt = new Excerpt(options)
     return (event, header) => excerpt.add(event, header)
   }
   // The steps before the window give the state at its beginning. If one of them is rejected, that state stays unknown.
-  let judgement = await checkTraceFiles(chainsOf(files, options).flat(), { until, visitor })
-  if (excerpt.total === 0 && since !== undefined) judgement = await checkTraceFiles(files, { since, until, visitor })
+  let judgement = await checkTraceFiles(chainsOf(files, options).flat(), { until, spec, visitor })
+  if (excerpt.total === 0 && since !== undefined)
+    judgement = await checkTraceFiles(files, { since, until, spec, visitor })
   if (typeof judgement === 'string') return judgement.replace(/^muster: /, '').trim()
   if (excerpt.total === 0) return endOf(judgement)[0] ?? 'the traces have no event of that time'
   const { cutAt } = excerpt

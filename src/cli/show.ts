@@ -8,7 +8,6 @@ import { isPlainTrace, notTrace, recordingKind } from '../formats/input/detect.t
 import { withFiles } from '../formats/input/files.ts'
 import { inputName } from '../formats/input/series.ts'
 import { printDiagnostics } from '../lang/print-diagnostic.ts'
-import type { ExcerptOptions } from '../report/excerpt.ts'
 import { lanesHtml } from '../report/lanes.ts'
 import { storyOfTrace } from '../report/story-of-trace.ts'
 import { draw, drawings, parseReportRequest, viewerParts, writeOutput } from '../search/reports.ts'
@@ -20,8 +19,9 @@ import { logFileOf, readLogSources } from './shared/read-logs.ts'
 import { refuse } from './shared/refuse.ts'
 import { misuse } from './shared/verdict-code.ts'
 import { hasWindow, isReversed, onlyTraces } from './shared/window.ts'
+import type { ReplayOptions } from './show-replay.ts'
 
-interface ShowOptions extends ExcerptOptions {
+interface ShowOptions extends ReplayOptions {
   readonly logs?: boolean
   readonly recording?: string
   readonly report: readonly string[]
@@ -86,7 +86,7 @@ async function showReplay(
   files: readonly string[],
   drawn: readonly Drawing[],
   title: string,
-  options: ExcerptOptions,
+  options: ReplayOptions,
 ): Promise<number> {
   const story = await (await import('./show-replay.ts')).replayedStory(title, files, options)
   if (typeof story === 'string') return refuse(story)

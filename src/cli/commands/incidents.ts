@@ -45,6 +45,7 @@ export const show: Verb = new Verb(
   .option('--until <time>', 'draw up to this time or age', moment)
   .option('--recording <name>', "which recording of a store, such as ticket.shop (default: the ring's)")
   .option('--all-steps', 'also draw the repeated steps of a store, such as the rotation of the token')
+  .option('--spec <folder>', 'replay a store or a window with these specs')
   .action(async (files, options) => setExitCode((await import('../show.ts')).run(files, options)))
 
 const states = [
