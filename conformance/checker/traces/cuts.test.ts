@@ -94,6 +94,12 @@ test.each([40, -400, 2000, -2000])('a clock that is %i ms off is measured from t
   expect(Math.abs(verdict.runtime.clockOffset - Math.abs(skew))).toBeLessThan(10)
 })
 
+test.each([700, -700])('a restart with a clock that is %i ms off is accepted beside an untraced node', skew => {
+  const nodes = run('fenced-and-back')
+  for (const { event } of nodes[1]) if (event.time > 3000) event.time += skew
+  expect(report(check(nodes, n => n !== 2))).toMatch(/^\S*accepted/)
+})
+
 test.each([
   ['pair-split', /oneQuorate/],
   ['resource-runs-twice', /once|runsOnce/],
@@ -139,4 +145,9 @@ test('a ticket whose times are divided by 1,000 is rejected', () => {
   const nodes = run('ticket-changes-sites')
   for (const { event } of nodes.flat()) event.time /= 1000
   expect(check(nodes, () => true).rejection.rule).toBe('notEarly')
+})
+
+test.each([0, 2])('a parent or a satellite alone has its properties checked', index => {
+  const verdict = check(run('satellite-adopted'), n => n === index)
+  expect(verdict).toMatchObject({ judgement: 'accepted', properties: expect.arrayContaining(['Bonds', 'RingIds']) })
 })

@@ -30,6 +30,8 @@ export interface Recorders extends Service {
   readonly open: (name: string | undefined, trace: string | undefined) => RecorderPorts
 }
 
+const traceTime = (): number => performance.timeOrigin + performance.now()
+
 export function recorders(
   {
     folder,
@@ -47,7 +49,7 @@ export function recorders(
   function openStore(name: string | undefined, total: number): TraceStore {
     const limit = (): number => total / stores.length
     const own = path.join(storeFolder(folder), name === undefined ? 'node' : `ticket.${encodeURIComponent(name)}`)
-    const store = new TraceStore({ files: segmentFiles(own, limit), clock, log, limit })
+    const store = new TraceStore({ files: segmentFiles(own, limit), clock, traceTime, log, limit })
     stores.push(store)
     verdicts.watch(path.basename(own))
     return store
@@ -61,7 +63,6 @@ export function recorders(
       const store = storeLimit === undefined ? undefined : openStore(name, storeLimit)
       const witness = (file || store) && files === realFiles ? new Witness() : undefined
       opened.push(file, store, witness)
-      const traceTime = (): number => performance.timeOrigin + performance.now()
       return { record: file?.record, rotate: file?.rotate, store, witness, traceTime }
     },
     status: verdicts.status,
