@@ -48,7 +48,7 @@ const mayImport: Record<string, readonly string[]> = {
   explore: language,
   emit: [...language, 'explore'],
   trace: ['core'],
-  formats: ['core', 'gen'],
+  formats: ['core', 'gen', 'trace'],
   os: [],
   client: ['formats', 'os'],
   policy: ['core', 'formats', 'gen'],

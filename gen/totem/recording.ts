@@ -6,12 +6,12 @@ import type { Rec } from '../../src/core/value.ts'
 /**
  * What `muster conform` tells monitors about incomplete traces.
  *
- * Where a trace goes on from a snapshot, `Unrecorded` is followed by a signal `ResumedM` for each machine `M`, if a monitor handles it.
+ * Where a trace continues from a snapshot, `Unrecorded` is followed by a signal `ResumedM` for each machine `M`, if a monitor handles it.
  * The fields of that signal get the values of the machine's fields of the same names.
  */
 
 /**
- * The node may have taken, or may go on to take, steps that no trace has. A monitor must forget what those could change. One that does
+ * The node may have taken, or may yet take, steps that no trace has. A monitor must forget what those could change. One that does
  * not handle this signal is not checked beyond a gap. (spec/totem/recording.mu:8)
  */
 export type Unrecorded = Rec & { readonly kind: 'Unrecorded' }

@@ -4,7 +4,7 @@ export const placeOf = ({ file, line }: Stretch['at']): string => `${file}:${lin
 
 /**
  * Collects the offsets of clocks in a pass. A clock that is ahead puts all running ones forward, so a stretch that has ended by then
- * keeps its distance to one that went on.
+ * keeps its distance to one that continued.
  */
 export class Alignment {
   readonly #ended: { readonly place: string; readonly anchor?: string; readonly distance: number }[] = []

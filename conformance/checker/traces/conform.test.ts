@@ -257,27 +257,9 @@ describe('validating a recorded run', () => {
   })
 
   it.each<[string, (line: Loose) => void, string]>([
-    [
-      'a missing event',
-      e => {
-        e.index += 1
-      },
-      'event 20 is missing',
-    ],
-    [
-      'an event twice',
-      e => {
-        e.index -= 1
-      },
-      'event 19 is a duplicate',
-    ],
-    [
-      'a time that falls',
-      e => {
-        e.time = 0
-      },
-      'its timestamp precedes that of the previous event',
-    ],
+    ['a missing event', e => Object.assign(e, { index: e.index + 1 }), 'event 20 is missing'],
+    ['an event twice', e => Object.assign(e, { index: e.index - 1 }), 'event 19 is a duplicate'],
+    ['a time that falls', e => Object.assign(e, { time: 0 }), 'its timestamp precedes that of the previous event'],
     [
       'a second start',
       e => {

@@ -1,23 +1,10 @@
-/*
- * Trace validation for nodes that run generated reducers. `merge` puts the events of all files in the order of `causality`, and `pass`
- * goes through them: `incarnation` replays each step, `runtime/` checks its time and its effects, and `judges` the properties. For a
- * user's own machines, `history/` checks the properties in all orders that the traces allow. `plain/` is for other implementations.
- */
-import type { Event, Header } from '../../../src/trace/format.ts'
-import type { Window } from '../../../src/trace/segments.ts'
 import type { Judgement } from './judgement.ts'
 import type { Laws } from './laws.ts'
 import { type Lessons, Pass } from './pass.ts'
 import { chainsOf } from './segments.ts'
+import type { Selection } from './selection.ts'
 
-export type { Laws }
-
-export interface Selection extends Window {
-  /** Called at the beginning of each pass. The function of the last call gets the events of the window, with their results. */
-  readonly visitor?: () => (event: Event, header: Header) => void
-  /** Called with a header whose machines no release of the laws has. */
-  readonly onUnknown?: (header: Header) => void
-}
+export type { Laws, Selection }
 
 /** A store is replayed from this long before a window, so that the timers, leases and calls in flight are known. */
 export const leadInMs: number = 10 * 60_000

@@ -2,7 +2,8 @@ import type { NodeId } from '../../../src/core/machine.ts'
 import type { Stack } from '../../../src/core/stack.ts'
 import type { BrokenLaw } from '../broken-laws.ts'
 import type { Step } from './history/history.ts'
-import type { HistoryChecker, Laws, PropertyChecker } from './laws.ts'
+import type { HistoryChecker, Laws } from './laws.ts'
+import type { PropertyChecker } from './property-checker.ts'
 import type { Stretch } from './stretch.ts'
 
 /** The property checkers of a pass: one for each release, to which the nodes of other releases are unrecorded. */
@@ -55,6 +56,13 @@ export class Judges {
     if (!told || told.get(node) === true || told.get(node) === isGap) return
     told.set(node, isGap)
     this.#checkers.get(laws)?.unrecorded?.(node, isGap)
+  }
+
+  /** Something unrecorded has influenced this node. It may stem from any node whose trace has ended, or is of another release. */
+  forgetOthers({ laws }: Stretch, stretches: ReadonlyMap<NodeId, Stretch>): void {
+    for (const [node, one] of stretches)
+      if (one.laws !== laws || (one.phase !== 'running' && (one.life || one.previous)))
+        this.unrecorded(laws, node, one.laws !== laws || one.hasLostPast)
   }
 
   cutHistory(node: NodeId): void {

@@ -1,14 +1,15 @@
-import { type AnyMachine, Breach, type Named, type NodeId } from '../../../src/core/machine.ts'
-import type { NodeState, Stack } from '../../../src/core/stack.ts'
+import { type AnyMachine, Breach } from '../../../src/core/machine.ts'
+import type { Stack } from '../../../src/core/stack.ts'
 import type { TModel, TProgram } from '../../../src/lang/typed.ts'
 import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
-import { type BrokenLaw, lawsOneByOne, stepper } from '../broken-laws.ts'
+import { lawsOneByOne, stepper } from '../broken-laws.ts'
 import { checkHistory } from './history/check.ts'
 import type { History } from './history/history.ts'
 import { orderOf } from './history/order.ts'
-import type { Coverage, Judgement, Rejection } from './judgement.ts'
+import type { Coverage, Judgement } from './judgement.ts'
 import { hasUserMachine } from './own.ts'
 import { modelFor, propertyChecker } from './properties.ts'
+import type { PropertyChecker } from './property-checker.ts'
 import { readsOf } from './reads.ts'
 
 /** The reducers and properties that traces are checked against. */
@@ -33,33 +34,6 @@ export interface Laws {
 export interface HistoryChecker {
   readonly model: TModel
   readonly check: (history: History, coverage: Coverage) => Judgement
-}
-
-/** Checks monitors and invariants over all nodes, event by event. */
-export interface PropertyChecker {
-  readonly properties: readonly string[]
-  readonly notes: readonly string[]
-  /** Registers the stack of a node. It is called before the node's first event. */
-  readonly runs?: (node: NodeId, stack: Stack) => void
-  /** The assertions of monitors that raised a runtime error. The others were still checked. */
-  readonly broken?: () => readonly BrokenLaw[]
-  readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Violation | undefined
-  readonly down: (node: NodeId, crashed: boolean) => Violation | undefined
-  readonly stateLost?: (node: NodeId) => Violation | undefined
-  /** Steps of this node may be missing. If its trace certainly has a gap, the monitors that cannot allow for that are given up. */
-  readonly unrecorded?: (node: NodeId, isGap: boolean) => void
-  /** The trace of this node goes on from a snapshot. */
-  readonly resumed?: (node: NodeId, state: NodeState) => void
-  /** Evaluates every invariant in the present state. */
-  readonly recheck?: () => Violation | undefined
-}
-
-export interface Violation {
-  readonly property: string
-  readonly why: string
-  readonly site?: Rejection['site']
-  /** The property raised a runtime error, which `why` describes. That is a bug in Muster. */
-  readonly broken?: boolean
 }
 
 /** Links the machines and models of a program. A trace of another version of a machine is not checked. */

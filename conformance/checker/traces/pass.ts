@@ -2,28 +2,28 @@ import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { Stack } from '../../../src/core/stack.ts'
 import { keepsOrder } from '../../../src/lang/typed.ts'
-import { changedFields, encodeEffects } from '../../../src/trace/events.ts'
 import type { Event, Header } from '../../../src/trace/format.ts'
 import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
 import { type BrokenLaw, noteBroken, sayBroken } from '../broken-laws.ts'
 import { Alignment, placeOf } from './alignment.ts'
 import { Causality, type Mode } from './causality.ts'
-import type { Selection } from './conform.ts'
 import { Extent } from './extent.ts'
 import { nodeOf, releaseOf } from './headers.ts'
 import { maxSteps, signalsOf } from './history/history.ts'
 import { record } from './history/recorded.ts'
-import { beginIncarnation, type Incarnation, type Replayed } from './incarnation.ts'
+import type { Replayed } from './incarnation.ts'
 import { inputs } from './inputs.ts'
 import type { Coverage, Judgement } from './judgement.ts'
 import { Judges } from './judges.ts'
-import type { Laws, Violation } from './laws.ts'
+import type { Laws } from './laws.ts'
 import { hashOf } from './link.ts'
 import { merge, type Next } from './merge.ts'
-import { type Refusal, rejectionOf } from './rejection.ts'
+import type { Violation } from './property-checker.ts'
+import { type Refusal, rejectionOf, whyStuck } from './rejection.ts'
 import { runtimeChecker } from './runtime/check.ts'
-import { gapBefore, hasLostState, isBuffered, isNextStart, newStretch, type Stretch, wallTimeOf } from './stretch.ts'
+import { type Selection, withResults } from './selection.ts'
+import { gapBefore, hasLostState, isBuffered, lifeOf, newStretch, type Stretch, wallTimeOf } from './stretch.ts'
 
 /** What earlier passes have found. */
 export interface Lessons {
@@ -118,8 +118,11 @@ export class Pass {
         return this.#open(next)
       case 'over':
         return this.#over(this.#stretchOf(next), next.isPastWindow)
-      case 'stuck':
-        return this.#doubt(next) ?? this.#rejected(next, this.#whyStuck(next.event))
+      case 'stuck': {
+        const { event } = next
+        const wasSent = this.#causality.wasSent(senderOf(event), event.node, this.#arriving.get(event.node) as number)
+        return this.#doubt(next) ?? this.#rejected(next, whyStuck(event, wasSent))
+      }
       case 'event':
         return this.#step(next)
     }
@@ -201,14 +204,6 @@ export class Pass {
     return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
   }
 
-  #lifeOf(stretch: Stretch): Incarnation {
-    const { previous, hasLostPast, laws } = stretch
-    // A new release may migrate the stored state.
-    const knowsDisk = !stretch.life && isNextStart(stretch) && !hasLostPast && previous?.laws === laws
-    stretch.life ??= beginIncarnation(stretch, knowsDisk ? previous.life?.onDisk() : undefined, this.#inputs)
-    return stretch.life
-  }
-
   /** Called once the first event of a stretch has been replayed. */
   #begin(stretch: Stretch, { lostTail }: Replayed): End | undefined {
     const { header, at } = stretch
@@ -218,7 +213,7 @@ export class Pass {
     stretch.rules = runtimeChecker(stretch, stretch.time, this.#extent.tally)
     const gap = gapBefore(stretch)
     if (gap) this.#extent.gap(gap)
-    if (gap) this.#forgetOthers(stretch)
+    if (gap) this.#judges.forgetOthers(stretch, this.#stretches)
     if (isInWindow && !header.resumes) this.#extent.lives++
     this.#extent.begins(stretch)
     this.#causality.begins(stretch)
@@ -230,13 +225,6 @@ export class Pass {
     if (isInWindow) this.#extent.notes.add(message)
     const failed = this.#judges.of(stretch)?.stateLost?.(header.node)
     return failed && this.#undetermined([`${failed.property}: ${failed.why}`], [])
-  }
-
-  /** Something unrecorded has influenced this node. It may stem from any node whose trace has ended, or is of another release. */
-  #forgetOthers({ laws }: Stretch): void {
-    for (const [node, one] of this.#stretches)
-      if (one.laws !== laws || (one.phase !== 'running' && (one.life || one.previous)))
-        this.#judges.unrecorded(laws, node, one.laws !== laws || one.hasLostPast)
   }
 
   // ---------------------------------------------------------------- events
@@ -258,14 +246,6 @@ export class Pass {
     }
   }
 
-  #whyStuck(event: Event): Refusal {
-    const from = senderOf(event)
-    const why = this.#causality.wasSent(from, event.node, this.#arriving.get(event.node) as number)
-      ? `this message of node ${from} arrives twice or out of order, on an ordered link`
-      : `node ${from} has sent no such message to node ${event.node}`
-    return { why, rule: 'received', path: ['input', 'message'] }
-  }
-
   #step(next: Located): End | undefined {
     const { event } = next
     const stretch = this.#stretchOf(event)
@@ -274,7 +254,7 @@ export class Pass {
     const mismatch = this.#mismatches.get(event.node)
     if (mismatch && this.#mismatches.delete(event.node) && isInWindow)
       return this.#rejected(next, { why: mismatch, path: [] })
-    const replayed = this.#lifeOf(stretch).replay(event)
+    const replayed = lifeOf(stretch, this.#inputs).replay(event)
     if (!replayed.ok) return isInWindow ? this.#rejected(next, replayed) : this.#abandon(stretch, next.at)
     const isFirst = isInWindow && this.#extent.reach(this.#wallTimeOf(event))
     stretch.time = event.time
@@ -312,7 +292,7 @@ export class Pass {
     // A message that equals a recorded one may still have been sent after the end of a trace.
     if (isVerified && sender?.phase === 'running' && sender.laws === receiver.laws) return
     if (!isVerified) this.#unverified(from, receiver, isInWindow)
-    this.#forgetOthers(receiver)
+    this.#judges.forgetOthers(receiver, this.#stretches)
   }
 
   #unverified(from: NodeId, receiver: Stretch, isInWindow: boolean): void {
@@ -328,7 +308,7 @@ export class Pass {
   #check(next: Located, replayed: Replayed, place: 'before' | 'first' | 'inside'): End | undefined {
     const { event } = next
     const stretch = this.#stretchOf(event)
-    const life = this.#lifeOf(stretch)
+    const life = lifeOf(stretch, this.#inputs)
     const { outside, step, before, early = 0 } = replayed
     const signals = step ? signalsOf(step) : []
     const fault = stretch.rules?.check(
@@ -415,11 +395,3 @@ export class Pass {
 }
 
 const noWait = (): number => 0
-
-/** An event as a full trace has it, without its digest, and at the time of the system clock. */
-function withResults(event: Event, { node: { stack }, clockStep }: Stretch, { step, before }: Replayed): Event {
-  const { node, index, time, input, seen, digest } = event
-  const effects = step ? encodeEffects(stack, step.effects) : []
-  const changed = step && before && changedFields(stack, before, step.state)
-  return { node, index, time: time + clockStep, input, seen, digest, effects, changed }
-}

@@ -14,7 +14,7 @@ import { crash } from '../../../src/lang/interpret/machine.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
 import { daemonStacks } from '../../../src/specs/daemons.ts'
 import { type ConditionWorld, compileConditions } from './conditions.ts'
-import type { PropertyChecker, Violation } from './laws.ts'
+import type { PropertyChecker, Violation } from './property-checker.ts'
 import { actorPrefix, type Reads, readsOf, restrictToActor } from './reads.ts'
 
 interface CheckerOptions {

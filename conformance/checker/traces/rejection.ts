@@ -1,6 +1,7 @@
 import type { Event } from '../../../src/trace/format.ts'
 import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
 import { type Json, show } from '../../../src/trace/values.ts'
+import { senderOf } from '../../../src/trace/written.ts'
 import type { ReplayFailure } from './incarnation.ts'
 import type { Rejection } from './judgement.ts'
 
@@ -48,4 +49,12 @@ function describeInput({ input }: Event): string {
     case 'timer':
       return `the timer ${kind(input.timer)} of ${input.machine}`
   }
+}
+
+/** Why a message cannot arrive, although its sender's trace is complete. */
+export function whyStuck(event: Event, wasSent: boolean): Refusal {
+  const why = wasSent
+    ? `this message of node ${senderOf(event)} arrives twice or out of order, on an ordered link`
+    : `node ${senderOf(event)} has sent no such message to node ${event.node}`
+  return { why, rule: 'received', path: ['input', 'message'] }
 }

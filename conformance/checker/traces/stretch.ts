@@ -2,7 +2,8 @@ import path from 'node:path'
 import { compactVersion } from '../../../src/trace/format.ts'
 import type { LineLocation } from '../../../src/trace/read.ts'
 import { parseSegmentName } from '../../../src/trace/segments.ts'
-import type { Incarnation, Opened } from './incarnation.ts'
+import { beginIncarnation, type Incarnation, type Opened } from './incarnation.ts'
+import type { Inputs } from './inputs.ts'
 import type { Gap } from './judgement.ts'
 import type { Laws } from './laws.ts'
 import type { RuntimeChecker } from './runtime/check.ts'
@@ -85,4 +86,14 @@ function causeAfter(previous: Stretch, stretch: Stretch): string | undefined {
     return stretch.hasLostPast ? 'something is unrecorded between its stop and its start' : undefined
   if (stretch.hasLostPast) return 'it went down, and its last steps are lost'
   return isBuffered(previous) ? 'it went down, and its last steps may be lost' : undefined
+}
+
+/** The replay of a stretch. It begins with the first event, when it is known whether unrecorded steps came before. */
+export function lifeOf(stretch: Stretch, inputs: Inputs): Incarnation {
+  if (stretch.life) return stretch.life
+  const { previous, hasLostPast, laws } = stretch
+  // A new release may migrate the stored state.
+  const knowsDisk = isNextStart(stretch) && !hasLostPast && previous?.laws === laws
+  stretch.life = beginIncarnation(stretch, knowsDisk ? previous.life?.onDisk() : undefined, inputs)
+  return stretch.life
 }

@@ -1,0 +1,31 @@
+import type { Named, NodeId } from '../../../src/core/machine.ts'
+import type { NodeState, Stack } from '../../../src/core/stack.ts'
+import type { BrokenLaw } from '../broken-laws.ts'
+import type { Rejection } from './judgement.ts'
+
+/** Checks monitors and invariants over all nodes, event by event. */
+export interface PropertyChecker {
+  readonly properties: readonly string[]
+  readonly notes: readonly string[]
+  /** Registers the stack of a node. It is called before the node's first event. */
+  readonly runs?: (node: NodeId, stack: Stack) => void
+  /** The assertions of monitors that raised a runtime error. The others were still checked. */
+  readonly broken?: () => readonly BrokenLaw[]
+  readonly after: (node: NodeId, state: NodeState, signals: readonly Named[], time?: number) => Violation | undefined
+  readonly down: (node: NodeId, crashed: boolean) => Violation | undefined
+  readonly stateLost?: (node: NodeId) => Violation | undefined
+  /** Steps of this node may be missing. If its trace certainly has a gap, the monitors that cannot allow for that are no longer checked. */
+  readonly unrecorded?: (node: NodeId, isGap: boolean) => void
+  /** The trace of this node continues from a snapshot. */
+  readonly resumed?: (node: NodeId, state: NodeState) => void
+  /** Evaluates every invariant in the present state. */
+  readonly recheck?: () => Violation | undefined
+}
+
+export interface Violation {
+  readonly property: string
+  readonly why: string
+  readonly site?: Rejection['site']
+  /** The property raised a runtime error, which `why` describes. That is a bug in Muster. */
+  readonly broken?: boolean
+}

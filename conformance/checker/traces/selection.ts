@@ -1,0 +1,21 @@
+import { changedFields, encodeEffects } from '../../../src/trace/events.ts'
+import type { Event, Header } from '../../../src/trace/format.ts'
+import type { Window } from '../../../src/trace/segments.ts'
+import type { Replayed } from './incarnation.ts'
+import type { Stretch } from './stretch.ts'
+
+/** The part of a run that is checked, and who hears of it. */
+export interface Selection extends Window {
+  /** Called at the beginning of each pass. The function of the last call gets the events of the window, with their results. */
+  readonly visitor?: () => (event: Event, header: Header) => void
+  /** Called with a header whose machines no known release has. */
+  readonly onUnknown?: (header: Header) => void
+}
+
+/** An event as a full trace has it, without its digest, and at the time of the system clock. */
+export function withResults(event: Event, { node: { stack }, clockStep }: Stretch, { step, before }: Replayed): Event {
+  const { node, index, time, input, seen, digest } = event
+  const effects = step ? encodeEffects(stack, step.effects) : []
+  const changed = step && before && changedFields(stack, before, step.state)
+  return { node, index, time: time + clockStep, input, seen, digest, effects, changed }
+}
