@@ -58,6 +58,7 @@ async function belowPacemaker(lab: Guests): Promise<undefined> {
   await lab.on(1, `${installDropIn}; muster tools --install; systemctl start pacemaker`)
   await lab.prints(1, 'crm_mon -1', /Current DC: g1 \(version 2\.1\.5-/)
   const before = (await lab.on(1, pids)).split(' ')
+  await lab.on(1, 'test ! -e /var/lib/muster/traces; echo MUSTER_RECORD=256M >>/etc/default/muster')
   await lab.on(1, 'dpkg -i /root/muster-ha.deb')
   const after = (await lab.on(1, pids)).split(' ')
   lab.expect(
