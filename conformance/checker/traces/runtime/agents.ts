@@ -1,7 +1,7 @@
 import type { Ended, Run } from '../../../../gen/cluster/messages.ts'
 import type { Job } from '../../../../gen/cluster/outcomes.ts'
 import type { Spawn } from '../../../../src/trace/observations.ts'
-import type { Fault, Moment, RuleChecker, Tally } from './rules.ts'
+import { type Fault, lateSlack, type Moment, type RuleChecker, type Tally } from './rules.ts'
 
 interface Call {
   /** When the spec asked for it, unless that was before the trace begins. */
@@ -13,6 +13,10 @@ interface Call {
 
 interface Process extends Spawn {
   code?: number | null
+  /** By when it must have been killed, without pauses. */
+  readonly killBy: number
+  /** It was still alive at a step after that time. */
+  isLate?: true
 }
 
 /** Pacemaker's execution statuses. They and the exit codes are restated here, so that a fault in the runtime's tables shows. */
@@ -36,7 +40,7 @@ export function agentRules(running: readonly Job[], now: Readonly<Moment>, tally
     const name = nameOf(resource, task, spawn.interval)
     const call = calls.get(name)
     if (!call) return { rule: 'agentCalled', why: `an agent ran for the ${name}, which the spec did not call` }
-    const process = { ...spawn }
+    const process = { ...spawn, killBy: now.awake + spawn.timeout + lateSlack }
     call.processes.push(process)
     alive.set(spawn.process, process)
     // The parameters of a fence device may override the timeout.
@@ -62,6 +66,8 @@ export function agentRules(running: readonly Job[], now: Readonly<Moment>, tally
       const why = `the ${name} timed out after ${Math.round(now.time - call.time)} of ${last.timeout} ms`
       return { rule: 'agentTimeout', why }
     }
+    if (status === done && last?.isLate && (last.standard === 'ocf' || last.standard === 'lsb'))
+      return { rule: 'agentTimeout', why: `the ${name} outlasted its ${last.timeout} ms, but did not time out` }
     const but = status === done ? contradiction(job, code, call.processes) : falseError(status, last)
     return but
       ? { rule: 'agentResult', why: `the ${name} ended with status ${status} and code ${code}, but ${but}` }
@@ -88,6 +94,7 @@ export function agentRules(running: readonly Job[], now: Readonly<Moment>, tally
     },
     took: ({ outside: { input }, signals }) => {
       const fault = input.kind === 'signal' && input.signal.kind === 'Ended' ? ended(input.signal as Ended) : overdue()
+      for (const process of alive.values()) if (now.awake > process.killBy) process.isLate = true
       for (const signal of signals)
         if (signal.kind === 'Run')
           calls.set(nameOfJob((signal as Run).job), { time: now.time, processes: [], deadline: Infinity })

@@ -25,7 +25,7 @@ export function runtimeChecker(opened: Opened, time: number, tally: Tally): Runt
   const checkers = isSimulated(opened.header, time) ? [] : checkersOf(opened, now, tally)
   let paused = 0
   return {
-    check: ({ time, seen = [] }, taken) => {
+    check: ({ time, input, seen = [] }, taken) => {
       let fault: Fault | undefined
       for (const one of seen) {
         if (one.kind !== 'pause') continue
@@ -38,6 +38,7 @@ export function runtimeChecker(opened: Opened, time: number, tally: Tally): Runt
       for (const checker of checkers) {
         for (const one of seen) fault = firstOf(fault, checker.saw?.(one))
         if (taken) fault = firstOf(fault, checker.took(taken))
+        if (input.kind === 'stop') fault = firstOf(fault, checker.stopped?.())
       }
       return fault
     },

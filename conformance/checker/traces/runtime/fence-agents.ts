@@ -20,6 +20,12 @@ export function fenceRules(hasUnknownCalls: boolean, tally: Tally): RuleChecker 
       one => one.device === resource && one.task === task && (subject ?? one.name) === one.name,
     )
     for (const one of matching) one.processes.set(process, undefined)
+    // An agent that cannot reboot switches the node off.
+    if (action !== task && !(task === 'reboot' && action === 'off'))
+      return {
+        rule: 'agentCalled',
+        why: `to ${task} ${subject ?? 'a node'}, ${resource} was given the action ${action}`,
+      }
     if (matching.length > 0 || hasUnknownCalls) return undefined
     return {
       rule: 'agentCalled',

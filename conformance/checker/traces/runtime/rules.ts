@@ -61,9 +61,14 @@ export interface Tally {
 export interface RuleChecker {
   readonly saw?: (observation: Observation) => Fault | undefined
   readonly took: (taken: Taken) => Fault | undefined
+  /** Called at an orderly stop, since a node whose timers are lost may take no further step. */
+  readonly stopped?: () => Fault | undefined
   /** Describes the calls that are still waiting for a result. */
   readonly open?: () => readonly string[]
 }
+
+/** Allows for stalls that are too short to be observed, when a delay begins and when it ends. */
+export const lateSlack = 1000
 
 /** Shorter stalls are not counted. */
 const shortestPause = 500

@@ -1,7 +1,7 @@
 import type { Named, Remaining } from '../../../../src/core/machine.ts'
 import type { NodeState } from '../../../../src/core/stack.ts'
 import { key } from '../../../../src/core/value.ts'
-import { countPause, type Fault, type Moment, type RuleChecker, type Taken, type Tally } from './rules.ts'
+import { countPause, type Fault, lateSlack, type Moment, type RuleChecker, type Taken, type Tally } from './rules.ts'
 
 interface Armed {
   readonly machine: number
@@ -17,8 +17,6 @@ interface Armed {
 
 /** Node.js rounds times to whole milliseconds, on a coarser clock. */
 const earlySlack = 5
-/** Stalls that are too short to be observed, when the timer is armed and when it is due. */
-const lateSlack = 1000
 
 /**
  * `notEarly`, `notOverdue` and `timeLeft`. Without observations, any delay may be a pause, so a timer is overdue only when it is overtaken
@@ -30,6 +28,7 @@ export function timerRules(observed: boolean, now: Readonly<Moment>, tally: Tall
   let nextCheck = Infinity
   /** The timers of the latest step, if it is not observed. They were armed after its save, which may have lasted until the next step. */
   let unsettled: string[] = []
+  let latest: NodeState = []
   const nameOf = (machine: number, timer: Named): string => `${machine} ${key(timer)}`
   const since = (one: Armed): string => `${Math.round(now.time - one.time)} ms after event ${one.index} armed it for`
 
@@ -93,7 +92,9 @@ export function timerRules(observed: boolean, now: Readonly<Moment>, tally: Tall
   }
 
   return {
+    stopped: () => (observed ? overdue(latest, now.awake) : undefined),
     took: taken => {
+      latest = taken.step.state
       const { input, machine = 0 } = taken.outside
       if (!observed) settle()
       let fault = observed ? overdue(taken.before, now.awake) : undefined

@@ -121,7 +121,7 @@ export function createExecutor(options: ExecutorOptions): Executor {
     const conceal = concealing(parameters)
     const witness: RunControl['witness'] =
       observer &&
-      (program => observer.spawned({ resource, task, interval, timeout, ...observedCall(program, parameters) }))
+      (program => observer.spawned({ resource, task, interval, timeout, ...observedCall(program, task, parameters) }))
     const ended = await actions.enqueue(request, control =>
       work({ ...control, onStderr, warn, conceal, witness, ...recorded }),
     )
