@@ -182,7 +182,7 @@ export class RealMember extends NodeDaemon implements Member {
 export interface MusterOptions {
   /** The node behaves as corosync 3.1 does where that differs from corosync's manual. */
   readonly likeCorosync: boolean
-  /** The node records a trace. */
+  /** The node records a trace file beside its store. */
   readonly recorded: boolean
   readonly corosyncIpc: boolean
   /** The node's group with views, and the nodes that take part in it. */

@@ -16,6 +16,7 @@ import {
   RealMember,
 } from './members.ts'
 import { Network } from './network.ts'
+import { recheckStores, storesFlushed } from './recheck.ts'
 
 /** How long nodes may take to agree after a fault, in milliseconds. */
 const timeoutMs = 25_000
@@ -63,6 +64,7 @@ export class Ring {
   readonly #keyfile: string
   #knet: KnetSetup | undefined
   #setup: Setup = {}
+  #keepsFolder = process.env.MUSTER_KEEP !== undefined
   #partitions: readonly (readonly number[])[]
   /** The number of times that `settled` has queried a node's quorum status. Suites report it as a statistic. */
   looks = 0
@@ -233,13 +235,24 @@ export class Ring {
   }
 
   async close(): Promise<void> {
-    for (const one of this.members.values()) {
-      one.signal('SIGCONT')
-      await one.stop()
-    }
+    await this.#killAll()
     this.#network.remove()
-    if (process.env.MUSTER_KEEP === undefined) rmSync(this.#folder, { recursive: true, force: true })
+    if (!this.#keepsFolder) rmSync(this.#folder, { recursive: true, force: true })
     else process.stderr.write(`kept ${this.#folder}\n`)
+  }
+
+  /** Ends the daemons, checks the traces of those of Muster, and returns the failures. After a failure, `close` keeps the folder. */
+  async recheck(): Promise<string[]> {
+    if ([...this.members.values()].every(one => one.real || one.log() === '')) return []
+    await storesFlushed()
+    await this.#killAll()
+    const failures = await recheckStores([this.#folder])
+    this.#keepsFolder ||= failures.length > 0
+    return failures
+  }
+
+  async #killAll(): Promise<void> {
+    await Promise.all([...this.members.values()].map(one => one.stop()))
   }
 }
 

@@ -29,7 +29,7 @@ export function installPackage(host: Host, checkout: string): void {
   if (!existsSync(host.disk('etc/default/muster'))) setOptions(host)
 }
 
-/** Further flags of `muster node`, from its next start. A trace is always recorded. */
+/** Further flags of `muster node`, from its next start. It always records a trace file beside its store. */
 export function setOptions(host: Host, options = ''): void {
   writeFileSync(host.disk('etc/default/muster'), `MUSTER_OPTIONS="--trace /var/log/trace.jsonl ${options}"\n`)
 }

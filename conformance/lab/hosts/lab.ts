@@ -116,7 +116,7 @@ export class Lab {
 }
 
 /** Hosts and observers end with this process, but its namespaces are removed only if it exits rather than dies of the signal. */
-function exitOnSignals(): void {
+export function exitOnSignals(): void {
   if (handlesSignals) return
   handlesSignals = true
   process.once('SIGINT', () => process.exit(130))

@@ -3,20 +3,20 @@ import path from 'node:path'
 import { ask } from '../../../src/runtime/control/control.ts'
 import type { Output } from '../../../src/runtime/pacemaker-tools/tool.ts'
 import type { ResourcesStatus } from '../../../src/runtime/resources/status.ts'
-import { command, type Exit } from '../command.ts'
+import type { Exit } from '../command.ts'
 import type { Host } from './host.ts'
 import { firstCib, type Stack, type Status } from './stack.ts'
 
 const state = '/var/lib/muster'
 
-/** Muster from a built checkout, which hosts cannot see below /run or /var. */
-export function muster(name: string, checkout: string, trace: string | null = 'trace.jsonl'): Stack {
+/** Muster from a built checkout, which hosts cannot see below /run or /var. `trace` names a file in /var/log for `--trace`. */
+export function muster(name: string, checkout: string, trace?: string): Stack {
   const main = path.resolve(checkout, 'dist/src/cli/main.js')
   if (!existsSync(main)) throw new Error(`${checkout} is not a built checkout of Muster: ${main} is missing`)
   const cli = [process.execPath, main]
   const resources = [...cli, 'resources', '--state', state]
   const node = [...cli, 'node', '--config', '/etc/corosync/corosync.conf', '--state', state, '--cib', firstCib]
-  const tracing = trace === null ? [] : ['--trace', `/var/log/${trace}`]
+  const tracing = trace === undefined ? [] : ['--trace', `/var/log/${trace}`]
   return {
     kind: 'muster',
     name,
@@ -29,17 +29,6 @@ export function muster(name: string, checkout: string, trace: string | null = 't
     standby: (host, node, on) => host.run(...resources, on ? '--standby' : '--online', node),
     promote: (host, clone, node) => host.run(...resources, '--move', clone, '--promoted', '--node', node),
     tools: `${state}/tools`,
-    conform: async hosts => {
-      const traces = hosts
-        .flatMap(host => [`log/${trace}.1`, `log/${trace}`].map(file => host.disk(file)))
-        .filter(file => existsSync(file))
-      if (traces.length === 0) return undefined
-      const ranBoth = (host: Host): boolean =>
-        existsSync(host.disk(`log/${trace}`)) && host.log('corosync.log').includes('Corosync Cluster Engine')
-      const flags = hosts.some(ranBoth) ? ['--mixed'] : []
-      const { ok, code, output } = await command([...cli, 'conform', ...flags, ...traces], 900)
-      return { verdict: ok ? 'accepted' : code === 1 ? 'rejected' : 'undetermined', report: output }
-    },
   }
 }
 

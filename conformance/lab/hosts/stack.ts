@@ -20,8 +20,6 @@ export interface Stack {
   readonly promote: (host: Host, clone: string, node: string) => Promise<Exit>
   /** The folder with crm_attribute and the like. */
   readonly tools: string
-  /** Checks the traces of a finished run, if the stack records any. */
-  readonly conform?: (hosts: readonly Host[]) => Promise<Conformance | undefined>
 }
 
 /** A node's own view of the cluster. Scenarios wait for it, but take the placement of resources from the observer. */
@@ -33,11 +31,6 @@ export interface Status {
   readonly resources: readonly string[]
   /** Resources with a failed operation. */
   readonly failed: readonly string[]
-}
-
-interface Conformance {
-  readonly verdict: 'accepted' | 'rejected' | 'undetermined'
-  readonly report: string
 }
 
 export const firstCib = '/run/lab/cib.xml'

@@ -6,6 +6,7 @@ import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
 import { command, type Exit } from '../../lab/command.ts'
 import { textOf } from '../../lab/members.ts'
 import { addNamespace, inNamespace, namespaceName, removeNamespace, runIn } from '../../lab/namespaces.ts'
+import { assertRechecked, recheckStores, storesFlushed } from '../../lab/recheck.ts'
 import { buildShim, crmTicket, handler, steppedClock } from './fixtures.ts'
 import type { Checks } from './scenario.ts'
 
@@ -30,17 +31,25 @@ export class Members {
   readonly #checks: Checks
   readonly #space = namespaceName()
   readonly #children = new Map<string, Daemon>()
+  /** The members at which each program has run. */
+  readonly #ran: Readonly<Record<Program, Set<string>>> = { boothd: new Set(), muster: new Set() }
 
-  /** Runs `play`, and then stops all processes that it has started. */
+  /** Runs `play`, stops all processes that it has started, and checks the traces. */
   static async with<T>(checks: Checks, folder: string, play: (members: Members) => Promise<T>): Promise<T> {
     const members = new Members(checks, folder)
+    let result: T
     try {
       addNamespace(members.#space)
-      return await play(members)
+      result = await play(members)
+      await storesFlushed()
     } finally {
       await Promise.all([...members.#children.keys()].map(name => members.stop(name)))
       removeNamespace(members.#space)
     }
+    const { muster, boothd } = members.#ran
+    const mixed = [...muster].some(member => boothd.has(member))
+    if (muster.size > 0) assertRechecked(await recheckStores([folder], { mixed }))
+    return result
   }
 
   private constructor(checks: Checks, folder: string) {
@@ -81,6 +90,7 @@ export class Members {
       boothd: ['boothd', 'daemon', '-S', '-D', '-s', member, '-c', this.conf, '-l', this.file(member, 'lock')],
       muster: [process.execPath, '--require', this.file('clock.cjs'), mainProgram, ...muster, ...flags],
     }
+    this.#ran[program].add(member)
     const child = this.spawn(member, [...unprivileged, ...words[program]])
     await this.#checks.until(`${program} runs at ${member}`, async () => {
       if (!child.up()) throw new Error(`${program} has exited at ${member}:\n${this.log(member)}`)

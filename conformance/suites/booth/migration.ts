@@ -4,6 +4,8 @@ import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
+import { recheckSites } from '../../lab/hosts/recheck.ts'
+import { assertRechecked } from '../../lab/recheck.ts'
 import { cibOf, witness } from '../services/cib.ts'
 import { buildShim } from './fixtures.ts'
 import type { Checks, Scenario } from './scenario.ts'
@@ -80,8 +82,9 @@ async function replaceOwner(lab: Lab, checks: Checks): Promise<void> {
 
 export const migration: Scenario = {
   nightly: true,
-  play: (checks, folder) => {
+  play: async (checks, folder) => {
     const lab = new Lab(folder, 3)
-    return replaceOwner(lab, checks).finally(() => lab.close())
+    await replaceOwner(lab, checks).finally(() => lab.close())
+    assertRechecked(await recheckSites([], lab.hosts))
   },
 }

@@ -8,7 +8,9 @@ import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
+import { recheckSites } from '../../lab/hosts/recheck.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
+import { assertRechecked, storesFlushed } from '../../lab/recheck.ts'
 import { cibOf, group, monitor, primitive, witness } from '../services/cib.ts'
 import type { Checks, Scenario } from './scenario.ts'
 
@@ -78,7 +80,7 @@ class Sites {
   async startMember(host: Host): Promise<void> {
     const stack = this.#stacks.get(host)
     const flags = [
-      ...['--config', '/run/lab/booth.conf', '--registry', '--state', memberState, '--trace', '/var/log/member.jsonl'],
+      ...['--config', '/run/lab/booth.conf', '--registry', '--state', memberState],
       ...['--tls', `/run/lab/tls/${addressOf(host.id)}`],
       ...(stack ? ['--replication', `/run/lab/${host.name}.replication`] : []),
       ...(stack?.kind === 'muster' ? ['--cib', nodeState] : []),
@@ -214,8 +216,6 @@ async function followsTheTicket(sites: Sites, checks: Checks): Promise<void> {
   checks.expect('the first site keeps its own', first.includes('shop-prefers') && !first.includes('"second"'), first)
   checks.expect('web never ran twice', !lab.samples.some(({ active }) => (active.web?.length ?? 0) > 1))
   for (const host of [a, b]) await sites.refusesStalePatch(host)
-  const trace = await a.run(...cli, 'conform', '/var/log/member.jsonl.replication.shop')
-  checks.expect('the trace of the decisions is accepted', trace.ok, trace.output)
 }
 
 function replicating(second: Stack['kind']): Scenario['play'] {
@@ -224,9 +224,11 @@ function replicating(second: Stack['kind']): Scenario['play'] {
     try {
       await sites.setUp()
       for (const step of [firstCopy, conflicts, followsTheTicket]) await step(sites, checks)
+      await storesFlushed()
     } finally {
       await sites.lab.close()
     }
+    assertRechecked(await recheckSites([[sites.a], [sites.b]], sites.lab.hosts))
   }
 }
 

@@ -29,7 +29,7 @@ async function nodes(open: Open, conf: Conf): Promise<void> {
   }
   await reload(ring, muster, { ...conf, nodes: [1, 2, 3] })
   await expects(3)
-  await third.daemon('muster', 'muster', 'node', '--id', '3', '--trace', '/var/log/trace.jsonl')
+  await third.daemon('muster', 'muster', 'node', '--id', '3')
   await ring.formed(ring.hosts)
   await ring.prints(muster, 'corosync-quorumtool -l', /3 +1 op3/)
 

@@ -64,7 +64,6 @@ async function tools(open: Open): Promise<void> {
 async function mixed(open: Open): Promise<void> {
   const ring = await open({
     hosts: ['muster', 'corosync', 'muster'],
-    unchecked: true,
     conf: { totem: { token: 10_000 } },
   })
   compiled('cpg-probe', 'cpg', ring.lab.folder)
@@ -94,7 +93,7 @@ const alone =
 
 /** Clients that do not read, die, stop halfway or send nonsense. The ring must not notice. */
 async function faultyClients(open: Open): Promise<string> {
-  const ring = await open({ hosts: ['muster', 'muster'], unchecked: true, conf: { totem: { token: 6000 } } })
+  const ring = await open({ hosts: ['muster', 'muster'], conf: { totem: { token: 6000 } } })
   const [one, two] = [ring.host(1), ring.host(2)]
   compiled('cpg-probe', 'cpg', ring.lab.folder)
   compiled('qb-probe', 'qb', ring.lab.folder)

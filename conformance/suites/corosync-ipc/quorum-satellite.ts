@@ -19,7 +19,7 @@ export const satellite: Scenario = {
     const shows = (pattern: RegExp) => ring.prints(host, 'corosync-quorumtool -s', pattern)
     installProbe(ring)
     ring.lab.write('satellites', `key /etc/corosync/authkey\nsatellite 101 ${addressOf(3)}:5420 1\n`)
-    const options = ['--config', file, '--state', state, '--trace', '/var/log/trace.jsonl', '--corosync-ipc']
+    const options = ['--config', file, '--state', state, '--corosync-ipc']
     await host.daemon('satellite', 'muster', 'satellite', '--id', '101', ...options)
     await shows(/Quorum provider: +muster_satellite\n.*Quorate: +No\n.*exit 2/s)
     await ring.prints(host, 'corosync-cmapctl -g runtime.satellite', /\(u8\) = 1/)
@@ -61,7 +61,7 @@ export const listedSatellite: Scenario = {
   async run(open) {
     const ring = confOf({ nodes: [1, 2] }).replace(/nodeid: 2\n/, '$&satellite_capacity: 0\n')
     const section = `satellites {\nsatellite {\nnodeid: 101\nname: compute1\naddr: ${addressOf(3)}\n}\n}\n`
-    const cluster = await open({ hosts: ['muster', 'corosync', 'nothing'], conf: ring + section, unchecked: true })
+    const cluster = await open({ hosts: ['muster', 'corosync', 'nothing'], conf: ring + section })
     const host = cluster.last
     await cluster.prints(cluster.host(2), 'corosync -t; echo tested $?', /tested 0/)
     const options = ['--config', '/etc/corosync/corosync.conf', '--state', state, '--corosync-ipc']

@@ -25,8 +25,6 @@ export interface RingOptions {
   readonly cib?: Configuration
   /** The flags of `muster node`, in place of `--corosync-ipc`. */
   readonly flags?: readonly string[]
-  /** No traces are recorded. */
-  readonly unchecked?: true
 }
 
 /**
@@ -81,8 +79,7 @@ export class Ring extends Cluster {
   /** Starts the daemon that was last assigned to each host, or Muster. */
   override async start(...hosts: readonly Host[]): Promise<void> {
     const { cib, flags = ['--corosync-ipc'] } = this.options
-    const trace = this.options.unchecked ? [] : ['--trace', '/var/log/trace.jsonl']
-    const node = ['node', ...trace, ...(cib ? ['--cib', firstCib] : []), ...flags]
+    const node = ['node', ...(cib ? ['--cib', firstCib] : []), ...flags]
     const files = ['--config', '/etc/corosync/corosync.conf', '--state', '/var/lib/muster']
     for (const host of hosts) {
       await this.boot(host)

@@ -2,6 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { Lab } from '../../lab/hosts/lab.ts'
+import { recheckCluster } from '../../lab/hosts/recheck.ts'
+import { storesFlushed } from '../../lab/recheck.ts'
 import { cannotRun, inLabs, obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { cfg } from './cfg.ts'
@@ -70,15 +72,12 @@ async function play({ name, run }: Scenario, folder: string): Promise<Outcome> {
     return ring
   }).catch((error: Error) => error)
   const lines = result instanceof Error ? result.message.split('\n') : []
+  await storesFlushed()
   for (const { lab } of rings) {
     if (result instanceof Error) lab.log(result.stack ?? result.message)
     await lab.close()
   }
-  for (const { stack, hosts, options } of lines.length === 0 ? rings : []) {
-    const traces = options.unchecked ? undefined : await stack.conform?.(hosts)
-    if (traces && traces.verdict !== 'accepted')
-      lines.push(`muster conform: ${traces.verdict}`, ...traces.report.split('\n').slice(0, 12))
-  }
+  for (const { hosts } of lines.length === 0 ? rings : []) lines.push(...(await recheckCluster(hosts)))
   const seconds = Math.round((performance.now() - started) / 1000)
   const told = `${name} (${seconds} s)${typeof result === 'string' ? `: ${result}` : ''}`
   if (process.env.MUSTER_VERBOSE) console.error([told, ...lines].join('\n  '))

@@ -2,7 +2,9 @@ import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
+import { recheckCluster } from '../../lab/hosts/recheck.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
+import { assertRechecked } from '../../lab/recheck.ts'
 import { Cluster } from '../services/cluster.ts'
 import { downtime } from '../services/history.ts'
 import { configuration, faults, withAllReports } from './faults.ts'
@@ -69,6 +71,7 @@ export async function record(fault: string, stack: Stack, folder: string): Promi
   } finally {
     await lab.close()
   }
+  assertRechecked(await recheckCluster(lab.hosts))
 }
 
 /** Under systemd, what Muster prints goes to the system log. */

@@ -37,13 +37,13 @@ export async function failovers(): Promise<SuiteResult> {
   }
 }
 
-/** The same from new runs. `MUSTER_RECORD=1` replaces the recordings with them, and needs all. */
+/** The same from new runs. `MUSTER_RERECORD=1` replaces the recordings with them, and needs all. */
 export async function failoversLive(): Promise<SuiteResult> {
   const suite = 'failovers-live'
-  const { CI, MUSTER_NIGHTLY, MUSTER_RECORD, MUSTER_STACKS, MUSTER_SCENARIOS, MUSTER_KEEP } = process.env
+  const { CI, MUSTER_NIGHTLY, MUSTER_RERECORD, MUSTER_STACKS, MUSTER_SCENARIOS, MUSTER_KEEP } = process.env
   const obstacle = obstacleTo({ python3: '/usr/bin/python3', bsdutils: '/usr/bin/logger' })
   if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
-  const all = Boolean(MUSTER_NIGHTLY || MUSTER_RECORD)
+  const all = Boolean(MUSTER_NIGHTLY || MUSTER_RERECORD)
   const chosen = MUSTER_SCENARIOS?.split(',') ?? (all ? Object.keys(faults) : ['hanging-stop'])
   const unknown = chosen.find(name => !Object.hasOwn(faults, name))
   if (unknown !== undefined)
@@ -62,7 +62,7 @@ export async function failoversLive(): Promise<SuiteResult> {
       results.push({ name: `${fault} on ${stack.name}`, ...checked })
     }
   const result = resultOf(suite, results)
-  if (MUSTER_RECORD && result.matched === 2 * Object.keys(faults).length) pack(folder)
+  if (MUSTER_RERECORD && result.matched === 2 * Object.keys(faults).length) pack(folder)
   if (result.failures.length > 0 || MUSTER_KEEP) return { ...result, told: [`the logs are in ${folder}`] }
   rmSync(folder, { recursive: true })
   return result

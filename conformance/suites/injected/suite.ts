@@ -53,17 +53,17 @@ export function historiesLive(): Promise<SuiteResult> {
   return live('histories-live', { name: 'histories', play: history, check: checkHistories, pacemaker: 20, muster: 6 })
 }
 
-/** Checks new runs of both stacks, and only at night. `MUSTER_RECORD=1` plays the recorded seeds, and replaces the recordings. */
+/** Checks new runs of both stacks, and only at night. `MUSTER_RERECORD=1` plays the recorded seeds, and replaces the recordings. */
 async function live(suite: string, { name, play, check, pacemaker, muster }: Recording): Promise<SuiteResult> {
-  const { CI, MUSTER_RECORD, MUSTER_SEED = '1', MUSTER_ROUNDS = '20' } = process.env
+  const { CI, MUSTER_RERECORD, MUSTER_SEED = '1', MUSTER_ROUNDS = '20' } = process.env
   const obstacle = obstacleTo({ python3: '/usr/bin/python3', bsdutils: '/usr/bin/logger' })
   if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
   const seeds = (recorded: number) =>
-    MUSTER_RECORD ? seedsFrom(10_000, recorded) : seedsFrom(1_000 * Number(MUSTER_SEED), Number(MUSTER_ROUNDS))
+    MUSTER_RERECORD ? seedsFrom(10_000, recorded) : seedsFrom(1_000 * Number(MUSTER_SEED), Number(MUSTER_ROUNDS))
   return await inFolder(async folder => {
     await record(play, pacemakerDriver(), seeds(pacemaker), path.join(folder, 'pacemaker'))
     await record(play, musterDriver(packageRoot()), seeds(muster), path.join(folder, 'muster'))
-    if (MUSTER_RECORD) pack(folder, name)
+    if (MUSTER_RERECORD) pack(folder, name)
     return await check(suite, folder)
   })
 }

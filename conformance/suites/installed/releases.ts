@@ -20,7 +20,7 @@ export const builtRelease: (commit: string) => Promise<string> = memoised(async 
   return folder
 })
 
-/** Its nodes have traces of their own, since `muster conform` checks a run by the specs of one release. */
+/** An earlier release has no trace store, so its nodes write a file with the name of the commit. */
 export async function release(commit: string): Promise<Stack> {
   return muster(commit, await builtRelease(commit), `${commit}.jsonl`)
 }

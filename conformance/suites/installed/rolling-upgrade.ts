@@ -24,7 +24,7 @@ function usesProtocol(c: Cluster, host: Host, version: number): Promise<void> {
 async function upgradeInTurn(c: Cluster, next: Cluster, protocol: number): Promise<void> {
   const [one, two, three] = c.hosts as [Host, Host, Host]
   await c.install(web(3))
-  // The messages of a mixed ring come from two texts of the specs, so its traces cannot be checked.
+  // Only the trace stores are checked.
   for (const host of c.hosts) writeFileSync(host.disk('etc/default/muster'), '')
   await c.start(...c.hosts)
   await c.served(three)
@@ -71,6 +71,7 @@ const fromPrevious: Scenario = {
 /** To a release with one more message. */
 const toSuccessor: Scenario = {
   name: 'rolling_upgrade',
+  traces: { verdict: 'undetermined', cause: /ran another text of/, because: 'the specs of the successor are unknown' },
   nodes: [3],
   async run(c) {
     await upgradeInTurn(c, new Cluster(c.lab, installedMuster('successor', await builtSuccessor())), protocolVersion)

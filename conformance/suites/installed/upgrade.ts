@@ -1,6 +1,8 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import type { Host } from '../../lab/hosts/host.ts'
+import { traceFiles } from '../../lab/hosts/recheck.ts'
 import { firstCib } from '../../lab/hosts/stack.ts'
+import { assertRechecked, recheckFiles } from '../../lab/recheck.ts'
 import { type Configuration, clone, roleMonitors, web, withWitness, witness } from '../services/cib.ts'
 import { Cluster } from '../services/cluster.ts'
 import type { Scenario } from '../services/scenario.ts'
@@ -56,7 +58,7 @@ function upgrade(commit: string): Scenario {
       check()
       c.expect('nginx is the same process', pid === (await nginxPid(c.last)))
 
-      c.expect('the old traces are accepted', (await old.stack.conform?.(c.hosts))?.verdict === 'accepted')
+      assertRechecked(await recheckFiles(traceFiles(c.hosts, `${old.stack.name}.jsonl`)))
 
       await c.powerOff(c.last)
       await c.served(...c.others)
@@ -73,7 +75,7 @@ function mixedRing(commit: string): Scenario {
     nodes: [3],
     async run(c) {
       const old = await runningOn(commit, c, withWitness(web(3), 'db', 3))
-      // The messages of a mixed ring come from two texts of the specs, so its traces cannot be checked.
+      // Only the trace stores are checked.
       for (const host of c.hosts) writeFileSync(host.disk('etc/default/muster'), '')
       const check = undisturbed(c)
       const standsStill = async (): Promise<void> => {

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { loadLibqb } from '../../../src/runtime/ipc/libqb.ts'
 import { addNamespace, missingForNamespaces, namespaceName, removeNamespace } from '../../lab/namespaces.ts'
+import { recheckStores } from '../../lab/recheck.ts'
 import { cannotRun } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { TestCluster } from './cluster.ts'
@@ -83,7 +84,8 @@ async function play(group: readonly Listener[], run: Run): Promise<readonly Outc
     await cluster.stop()
     removeNamespace(run.namespace)
   }
-  return outcomes
+  const lines = await recheckStores([run.folder])
+  return [...outcomes, { name: 'the traces', lines, told: lines.length > 0 ? 'failed' : 'accepted' }]
 }
 
 async function load(

@@ -21,7 +21,7 @@ export interface Driver {
 
 export function musterDriver(checkout: string): Driver {
   return {
-    stack: muster('muster', checkout, null),
+    stack: muster('muster', checkout),
     log: 'muster.log',
     reads: (_, line) => (showsFaultyPlan(line) ? line : undefined),
     tool: toolOverSocket,

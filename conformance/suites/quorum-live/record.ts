@@ -5,6 +5,7 @@ import type { Stack } from '../../../src/core/stack.ts'
 import { rec } from '../../../src/core/value.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { type MusterMember, RealMember } from '../../lab/members.ts'
+import { assertRechecked } from '../../lab/recheck.ts'
 import { encrypted, Ring, type Setup } from '../../lab/ring.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import type { ObservedQuorum } from '../quorum/scenario.ts'
@@ -49,7 +50,9 @@ export async function recordScenario(scenario: Scenario, reducers: Reducers): Pr
   const more = { token, knet, debug: true, likeCorosync: true, recorded: true }
   const ring = new Ring(real, scenario.muster, { ...more, ...scenario.setup })
   try {
-    return await new Recorder(ring, scenario, reducers).play()
+    const recording = await new Recorder(ring, scenario, reducers).play()
+    assertRechecked(await ring.recheck())
+    return recording
   } finally {
     await ring.close()
   }

@@ -7,11 +7,8 @@ import { type NodeProcess, nodeProcess } from '../../../src/launch/processes.ts'
 import { until } from '../../../src/launch/until.ts'
 import { ask, controlPath } from '../../../src/runtime/control/control.ts'
 import type { ResourceStatus, ResourcesStatus } from '../../../src/runtime/resources/status.ts'
-import { loadSpecs } from '../../../src/specs/load.ts'
 import type { Json } from '../../../src/trace/values.ts'
-import { conform } from '../../checker/traces/conform.ts'
-import type { Judgement } from '../../checker/traces/judgement.ts'
-import { lawsOf } from '../../checker/traces/laws.ts'
+import { type ExpectedVerdict, recheckFiles, recheckStores } from '../../lab/recheck.ts'
 
 export const names = ['alpha', 'beta', 'gamma'] as const
 /** The last one is not listed at first, and not started. */
@@ -31,7 +28,8 @@ export interface Nodes {
   readonly log: readonly string[]
   readonly surprises: () => readonly string[]
   readonly stop: () => Promise<void>
-  readonly checkTraces: () => Promise<Judgement>
+  /** Checks the trace files and the stores, and returns the failures. */
+  readonly recheck: (expected?: ExpectedVerdict) => Promise<string[]>
 }
 
 /** The cluster's status, with look-ups of a resource (`of`) and of a node's state (`is`). */
@@ -110,11 +108,10 @@ export async function startNodes({ folder, net, cib, dynamic, onFenced }: NodesO
     logged: what => log.some(line => what.test(line)),
     surprises: () => nodes.flatMap(one => one.surprises()),
     stop: async () => void (await Promise.all(nodes.map(one => one.stop()))),
-    checkTraces: async () => {
-      const { program } = await loadSpecs()
-      if (!program) throw new Error('the specs have errors')
-      return conform([1, 2, 3, 4].map(trace).filter(existsSync), await lawsOf(program))
-    },
+    recheck: async expected => [
+      ...(await recheckFiles([1, 2, 3, 4].map(trace).filter(existsSync), { expected })),
+      ...(await recheckStores([folder], { expected })),
+    ],
   }
 }
 

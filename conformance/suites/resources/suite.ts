@@ -1,8 +1,7 @@
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import type { Judgement } from '../../checker/traces/judgement.ts'
-import { report } from '../../checker/traces/report.ts'
+import type { ExpectedVerdict } from '../../lab/recheck.ts'
 import type { SuiteResult } from '../suite.ts'
 import { cibOf, type Resource } from './cib.ts'
 import { growingCluster } from './growing.ts'
@@ -17,6 +16,12 @@ import { leaksIn } from './secrets.ts'
 
 const dummy = '/usr/lib/ocf/resource.d/heartbeat/Dummy'
 const crmDiff = '/usr/sbin/crm_diff'
+/** A control: unless this run is rejected, the acceptance of the others proves nothing. */
+const activeTwice: ExpectedVerdict = {
+  verdict: 'rejected',
+  cause: /once does not hold/,
+  because: 'without fencing, a resource starts before its slow stop has ended',
+}
 
 /** Runs real agents on clusters of node processes, under failures of nodes and agents and under operators' commands. */
 export async function resourcesLive(): Promise<SuiteResult> {
@@ -79,12 +84,6 @@ export async function resourcesLive(): Promise<SuiteResult> {
     return nodes
   }
 
-  function recordVerdict(name: string, judgement: Judgement, fine: boolean): void {
-    looks++
-    record(name, fine ? [] : report(judgement).trim().split('\n'))
-    told.push(`${name}: ${report(judgement).trim().split('\n').slice(0, 2).join(';')}`)
-  }
-
   const resources = resourcesIn(folder).filter(one => !missing.has(one.id))
   const growing = growingCluster(folder)
   const brief = play(2, cibOf({ 'stonith-enabled': 'false' }, [slowToStop(folder)]), [unfenced])
@@ -95,12 +94,10 @@ export async function resourcesLive(): Promise<SuiteResult> {
     // Each command is a process, so no more than three clusters run at a time.
     brief.then(() => (commands.length > 0 ? play(4, operatedCib(folder), commands) : undefined)),
   ])
-  // Checking traces blocks this process, and requests to a cluster that still runs would time out.
-  const [fenced, without, grown] = await Promise.all([first.checkTraces(), second.checkTraces(), third.checkTraces()])
-  recordVerdict('with fencing', fenced, fenced.judgement === 'accepted')
-  recordVerdict('with a dynamic nodelist', grown, grown.judgement === 'accepted')
-  const byCommands = await operated?.checkTraces()
-  if (byCommands) recordVerdict('with commands', byCommands, byCommands.judgement === 'accepted')
+  record('the traces with fencing', await first.recheck())
+  record('the traces without fencing', await second.recheck(activeTwice))
+  record('the traces with a dynamic nodelist', await third.recheck())
+  if (operated) record('the traces with commands', await operated.recheck())
   const patchsets = runnable([{ name: 'patchsets', needs: ['pacemaker'] }])
   for (const { name } of patchsets) {
     const compared = comparePatchsets(
@@ -112,9 +109,6 @@ export async function resourcesLive(): Promise<SuiteResult> {
     told.push(compared.summary)
     record(name, compared.failures)
   }
-  // A control: the trace checker must reject the run without fencing, or its acceptance of the others would prove nothing.
-  const seen = without.judgement === 'rejected' && without.rejection.why.startsWith('once does not hold')
-  recordVerdict('without fencing', without, seen)
   if (failures.length === 0) rmSync(folder, { recursive: true })
   else told.push(`traces and logs are in ${folder}`)
   return { suite: 'resources', matched: played - failures.length, played, looks, failures, leftOut, told }

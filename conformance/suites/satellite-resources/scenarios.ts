@@ -150,7 +150,7 @@ const upgraded: Scenario = {
   nodes: [4],
   run: async cluster => {
     const { first, last, others, hosts } = cluster
-    const old = new Cluster(cluster.lab, withSatellite('earlier', await builtRelease('dc21f0e0'), 'earlier.jsonl'))
+    const old = new Cluster(cluster.lab, withSatellite('earlier', await builtRelease('dc21f0e0')))
     const given = configuration()
     await up(old)
     await old.replace({ ...given, options: { ...given.options, 'maintenance-mode': true } })

@@ -12,6 +12,6 @@ export function satelliteResources(): Promise<SuiteResult> {
     labs: 1,
     defaultScenarios: 'parent-then-satellite',
     nightlyStacks: 'muster',
-    musterOf: (name, checkout) => withSatellite(name, checkout),
+    musterOf: withSatellite,
   })
 }

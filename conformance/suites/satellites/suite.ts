@@ -1,10 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { loadSpecs } from '../../../src/specs/load.ts'
-import { conform } from '../../checker/traces/conform.ts'
-import { lawsOf } from '../../checker/traces/laws.ts'
-import { report } from '../../checker/traces/report.ts'
+import { recheckFiles, recheckStores } from '../../lab/recheck.ts'
 import type { SuiteResult } from '../suite.ts'
 import { commands } from './commands.ts'
 import { type FleetConf, satelliteIds } from './conf.ts'
@@ -67,12 +64,10 @@ export async function satellitesLive(): Promise<SuiteResult> {
     await Promise.all(fleet.nodes.map(node => node.stop()))
   }
   name = 'the traces'
-  const { program } = await loadSpecs()
-  if (!program) throw new Error('the specs have errors')
   const traces = readdirSync(folder).flatMap(file => (file.endsWith('.jsonl') ? [path.join(folder, file)] : []))
-  const judgement = conform(traces, await lawsOf(program))
-  expect(judgement.judgement === 'accepted', report(judgement))
-  told.push(report(judgement).trim().replace(/\n */g, '; '))
+  // The satellites in this process have trace files only.
+  const rechecked = [...(await recheckFiles(traces)), ...(await recheckStores([folder]))]
+  expect(rechecked.length === 0, rechecked.join('\n'))
   if (problems.size === 0) rmSync(folder, { recursive: true })
   else {
     writeFileSync(path.join(folder, 'nodes.log'), log.join('\n'))

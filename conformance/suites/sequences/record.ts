@@ -2,7 +2,9 @@ import { rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
+import { recheckCluster } from '../../lab/hosts/recheck.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
+import { assertRechecked } from '../../lab/recheck.ts'
 import { configuration } from '../failovers/faults.ts'
 import { logging, save, withSyslog } from '../failovers/record.ts'
 import { Cluster } from '../services/cluster.ts'
@@ -32,5 +34,6 @@ export async function record(name: string, stack: Stack, folder: string): Promis
   } finally {
     await lab.close()
   }
+  assertRechecked(await recheckCluster(lab.hosts))
   rmSync(lab.folder, { recursive: true })
 }

@@ -24,7 +24,7 @@ export function sequences(): Promise<SuiteResult> {
   })
 }
 
-/** Checks new runs, and only at night. `MUSTER_RECORD=1` replaces the recordings with them. */
+/** Checks new runs, and only at night. `MUSTER_RERECORD=1` replaces the recordings with them. */
 export async function sequencesLive(): Promise<SuiteResult> {
   const obstacle = obstacleTo({ python3: '/usr/bin/python3', bsdutils: '/usr/bin/logger' })
   if (obstacle !== undefined) return (process.env.CI ? cannotRun : skipped)('sequences-live', obstacle)
@@ -32,7 +32,7 @@ export async function sequencesLive(): Promise<SuiteResult> {
     for (const stack of [pacemaker, muster('muster', packageRoot())])
       for (const name of Object.keys(expected)) await record(name, stack, path.join(folder, stack.kind, name))
     const flags = ['--sort=name', '--owner=0', '--group=0', '--mtime=@0', '--exclude=pengine']
-    if (process.env.MUSTER_RECORD) execFileSync('tar', [...flags, '-cJf', archive(), '-C', folder, ...stacks])
+    if (process.env.MUSTER_RERECORD) execFileSync('tar', [...flags, '-cJf', archive(), '-C', folder, ...stacks])
     return await checkRuns('sequences-live', folder)
   })
 }

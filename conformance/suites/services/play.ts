@@ -1,6 +1,8 @@
 import { Lab } from '../../lab/hosts/lab.ts'
 import { showsFaultyPlan } from '../../lab/hosts/muster.ts'
+import { recheckCluster } from '../../lab/hosts/recheck.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
+import { storesFlushed } from '../../lab/recheck.ts'
 import { Cluster, namesOf } from './cluster.ts'
 import { activeTwice, downtime } from './history.ts'
 import type { Scenario } from './scenario.ts'
@@ -33,6 +35,7 @@ export async function play(run: Run, folder: string): Promise<Outcome> {
     lab.log(ending.message)
     for (const host of lab.hosts) lab.log(`status of ${host.name}: ${JSON.stringify(await stack.status(host))}`)
   }
+  await storesFlushed()
   await lab.close()
 
   const twice = activeTwice(lab.samples, scenario.clones ?? [])
@@ -46,9 +49,15 @@ export async function play(run: Run, folder: string): Promise<Outcome> {
     failures.push(`fenced: ${fenced.join(', ') || 'no node'}; expected: ${namesOf(ending.fenced) || 'no node'}`)
 
   failures.push(...lab.hosts.flatMap(host => host.log('muster.log').split('\n').filter(showsFaultyPlan)).slice(0, 3))
-  const traces = failures.length === 0 ? await stack.conform?.(lab.hosts) : undefined
-  if (traces && traces.verdict !== (scenario.unsafe ? 'rejected' : 'accepted'))
-    failures.push(`muster conform: ${traces.verdict}`, ...traces.report.split('\n').slice(0, 8))
+  if (failures.length === 0) failures.push(...(await recheckCluster(lab.hosts, scenario.traces)))
   const remark = ending instanceof Error ? (missed ? known?.remark : undefined) : ending.remark
-  return { ...run, failures, missed, fenced, downtime: down, remark, checks: cluster.checks + (traces ? 3 : 2) }
+  return {
+    ...run,
+    failures,
+    missed,
+    fenced,
+    downtime: down,
+    remark,
+    checks: cluster.checks + (stack.kind === 'muster' ? 3 : 2),
+  }
 }

@@ -1,6 +1,7 @@
 import { memoised } from '../../../src/policy/lookup.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
+import type { ExpectedVerdict } from '../../lab/recheck.ts'
 import type { Cluster } from './cluster.ts'
 
 export interface Scenario {
@@ -11,8 +12,9 @@ export interface Scenario {
   readonly service?: string
   /** Resources that may be active on several nodes. */
   readonly clones?: readonly string[]
-  /** A control: the observer must see a resource active twice, and `muster conform` must reject the traces. */
+  /** A control: the observer must see a resource active twice. */
   readonly unsafe?: true
+  readonly traces?: ExpectedVerdict
   /** An expectation that Pacemaker is known to miss. That is reported, and does not fail the suite. */
   readonly pacemakerMisses?: { readonly expectation: RegExp; readonly remark: string }
   readonly run: (cluster: Cluster) => Promise<Ending>

@@ -27,8 +27,7 @@ async function follow(sites: Sites, heading: string, only?: Host): Promise<void>
     const hosts = prompt.split(' ').map(name => sites.lab.hosts['abc'.indexOf(name)] as Host)
     const command = typed.replace(/^muster/, sites.cli.join(' '))
     for (const host of hosts.filter(one => !only || (one === only && typed.endsWith('&')))) {
-      if (typed.endsWith('&'))
-        await sites.awaitMember(host, ...command.split(' ').slice(0, -1), '--trace', '/var/log/member.jsonl')
+      if (typed.endsWith('&')) await sites.awaitMember(host, ...command.split(' ').slice(0, -1))
       else await host.shell(command)
     }
   }

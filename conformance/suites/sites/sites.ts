@@ -5,7 +5,7 @@ import { until } from '../../../src/launch/until.ts'
 import { ask } from '../../../src/runtime/control/control.ts'
 import type { TicketStatus } from '../../../src/runtime/tickets/ticket.ts'
 import { addressOf } from '../../lab/bridge.ts'
-import { command, type Exit } from '../../lab/command.ts'
+import type { Exit } from '../../lab/command.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
@@ -149,7 +149,7 @@ export class Sites {
     const options = ['--config', '/run/lab/booth.conf', '--registry', '--state', memberState, ...cib]
     const earlier = this.#outdated.get(host)
     if (earlier) return this.awaitMember(host, process.execPath, `${earlier}/dist/src/cli/main.js`, 'node', ...options)
-    await this.awaitMember(host, ...this.cli, 'node', ...options, '--trace', '/var/log/member.jsonl')
+    await this.awaitMember(host, ...this.cli, 'node', ...options)
   }
 
   async awaitMember(host: Host, ...words: readonly string[]): Promise<void> {
@@ -226,17 +226,6 @@ export class Sites {
     this.checks++
     if (!holds) throw new Error(`expected: ${what}`)
     this.lab.log(what)
-  }
-
-  /** Checks the traces of the members. */
-  async conform(): Promise<Exit> {
-    // The incarnations of a floating member are spread over the traces of several hosts.
-    if (this.#layout.floating) return { ok: true, output: '' }
-    return command([
-      ...this.cli,
-      'conform',
-      ...[this.a, this.b, this.arbitrator].map(one => one.disk('log/member.jsonl')),
-    ])
   }
 }
 

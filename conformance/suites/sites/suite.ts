@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { packageRoot } from '../../../src/specs/load.ts'
+import { recheckSites } from '../../lab/hosts/recheck.ts'
 import { missingForNamespaces } from '../../lab/namespaces.ts'
+import { storesFlushed } from '../../lab/recheck.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { scenarios } from './scenarios.ts'
 import { Sites } from './sites.ts'
@@ -65,6 +67,7 @@ async function play(name: string, folder: string): Promise<Outcome> {
   try {
     if (!scenario.bare) await both.setUp()
     await scenario.play(both)
+    await storesFlushed()
   } catch (error) {
     lines.push((error as Error).message)
   } finally {
@@ -74,7 +77,6 @@ async function play(name: string, folder: string): Promise<Outcome> {
   const counts = (hosts: readonly string[]): boolean => scenario.fencing !== false || hosts.includes(both.b.name)
   const twice = both.lab.samples.find(({ active: { shop = [] } }) => shop.length > 1 && counts(shop))
   if (twice) lines.push(`shop is active on ${twice.active.shop?.join(' and ')}`)
-  const traces = await both.conform()
-  if (!traces.ok) lines.push(traces.output)
+  lines.push(...(await recheckSites([both.first, [both.b]], both.lab.hosts)))
   return { name, lines, checks: both.checks, notes: both.notes }
 }

@@ -117,9 +117,9 @@ function monitored(name: string): string {
   return witness(name, [{ ...monitor, interval: '15s' }])
 }
 
-/** Muster without traces, whose satellites have these further options. */
+/** Muster, whose satellites have these further options. */
 function stackOf(options: readonly string[]): Stack {
-  const ring = muster('muster', packageRoot(), null)
+  const ring = muster('muster', packageRoot())
   const satellite = [...cli, 'satellite', ...options, '--config', '/etc/corosync/corosync.conf', '--state', nodeState]
   const isSatellite = ({ id }: Host): boolean => id > ringNodes && id <= ringNodes + satelliteCount
   return { ...ring, start: host => (isSatellite(host) ? host.daemon('muster', ...satellite) : ring.start(host)) }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { random } from '../../../src/core/random.ts'
 import type { Host } from '../../lab/hosts/host.ts'
+import { recheckCluster, recheckSites } from '../../lab/hosts/recheck.ts'
 import { missingForNamespaces } from '../../lab/namespaces.ts'
 import { activeTwice } from '../services/history.ts'
 import { inLabs } from '../services/lab-suite.ts'
@@ -69,9 +70,12 @@ async function soakVariant(variant: Variant, folder: string, seed: number, minut
   const series = watched.flatMap(({ title, samples }) =>
     measures.map(measure => ({ name: `${measure} of ${title}`, measure, values: samples.map(one => one[measure]) })),
   )
+  const main = [...estate.ring, ...estate.satellites]
+  const traces = await (estate.hasTicket ? recheckSites([main, [estate.backup]], estate.members) : recheckCluster(main))
   const results = [
     { name: 'every step recovers', lines: errors },
     { name: 'nothing is active twice', lines: activeTwice(estate.lab.samples, []) },
+    { name: 'the traces are accepted', lines: traces },
     ...series.map(({ name, measure, values }) => ({ name, lines: levelsOff(measure, values) ? [] : ['still rises'] })),
   ]
   return {

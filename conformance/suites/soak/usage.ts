@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
+import { storeFolder } from '../../../src/trace/segments.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 
 /** What one daemon uses. Memory is its resident set, and disk the size of the files in its state folder. */
@@ -21,7 +22,10 @@ export const measures = Object.keys(tolerances) as readonly (keyof Usage)[]
 export function usageOf(host: Host, daemon: string, state: string): Usage {
   const process = host.file(`/proc/${Number(readFileSync(host.file(`/run/${daemon}.pid`), 'utf8'))}`)
   const folder = host.file(state)
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  // The trace store grows for days before it reaches its limit.
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+    file => !file.startsWith(storeFolder('')),
+  )
   const bytes = files.map(file => statSync(path.join(folder, file), { throwIfNoEntry: false })?.size ?? 0)
   return {
     memoryKiB: Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`${process}/status`, 'utf8'))?.[1]),

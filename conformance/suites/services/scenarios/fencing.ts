@@ -132,6 +132,7 @@ export const fencing: readonly Scenario[] = [
     name: 'no_fencing',
     nodes: [2],
     unsafe: true,
+    traces: { verdict: 'rejected', cause: /once does not hold/, because: 'both partitions run the resources' },
     async run(c) {
       await c.up({ ...web(2), options: { 'stonith-enabled': false } })
       c.isolate(c.last)

@@ -1,0 +1,30 @@
+import { existsSync } from 'node:fs'
+import { type ExpectedVerdict, recheckFiles, recheckStores } from '../recheck.ts'
+import type { Host } from './host.ts'
+
+/** Checks the stores of one cluster, and any files of `--trace /var/log/trace.jsonl`. Returns the failures. */
+export async function recheckCluster(hosts: readonly Host[], expected?: ExpectedVerdict): Promise<string[]> {
+  const ofMuster = hosts.filter(host => host.log('muster.log') !== '')
+  if (ofMuster.length === 0) return []
+  const options = { expected, mixed: ofMuster.some(host => host.log('corosync.log').includes('Corosync Cluster')) }
+  const files = traceFiles(hosts, 'trace.jsonl')
+  return [
+    ...(await recheckStores(ofMuster.map(stateFolders), { ...options, only: 'node' })),
+    ...(files.length > 0 ? await recheckFiles(files, options) : []),
+  ]
+}
+
+/** Checks the cluster of each site, and the ticket members on all hosts. Returns the failures. */
+export async function recheckSites(sites: readonly (readonly Host[])[], all: readonly Host[]): Promise<string[]> {
+  const clusters = await Promise.all(sites.map(site => recheckCluster(site)))
+  return [...clusters.flat(), ...(await recheckStores(all.map(stateFolders), { only: 'ticket' }))]
+}
+
+/** The files of `--trace /var/log/NAME` that exist, with the rotated ones. */
+export function traceFiles(hosts: readonly Host[], name: string): string[] {
+  return hosts.flatMap(host => [host.disk(`log/${name}.1`), host.disk(`log/${name}`)]).filter(existsSync)
+}
+
+function stateFolders(host: Host): string {
+  return host.disk('lib')
+}
