@@ -29,6 +29,7 @@ import { logs } from './logs/suite.ts'
 import { mpi } from './mpi/suite.ts'
 import { oracle } from './oracle/suite.ts'
 import { pacemakerOutputs } from './pacemaker-outputs/suite.ts'
+import { planted } from './planted/suite.ts'
 import { policyRandom } from './policy/random-suite.ts'
 import { policy } from './policy/suite.ts'
 import { policyTables } from './policy/tables-suite.ts'
@@ -122,6 +123,7 @@ export const suites: Readonly<Record<string, (options: SuiteOptions) => Promise<
   'corosync-ipc': corosyncIpc,
   listeners: listenersLive,
   runtime,
+  planted,
 }
 
 /** These suites run daemons and measure time, so they run one at a time. All others only compute. */
@@ -148,6 +150,7 @@ const daemons = [
   'soak',
   'corosync-ipc',
   'listeners',
+  'planted',
 ]
 
 /** These suites need a machine image or take long, and run only when they are named. */

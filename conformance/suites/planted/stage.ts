@@ -1,0 +1,82 @@
+import { readdirSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { Daemon, daemonArgs } from '../../../src/launch/daemon.ts'
+import { until } from '../../../src/launch/until.ts'
+import { ask, controlPath } from '../../../src/runtime/control/control.ts'
+import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
+import { textOf } from '../../lab/members.ts'
+import { segmentsBelow } from '../../lab/recheck.ts'
+
+const timeoutMs = 60_000
+const stopMs = 15_000
+
+/** The processes of one run. Node 1 runs the patched copy, and any other the shipped code. */
+export class Stage {
+  readonly folder: string
+  readonly #patched: readonly string[]
+  readonly #daemons = new Map<number, Daemon>()
+  #isClosed = false
+  readonly #killAll = (): void => {
+    for (const one of this.#daemons.values()) one.signal('SIGKILL')
+  }
+
+  constructor(folder: string, patched: readonly string[]) {
+    this.folder = folder
+    this.#patched = patched
+    process.once('exit', this.#killAll)
+  }
+
+  file(name: string): string {
+    return path.join(this.folder, name)
+  }
+
+  /** Returns the path of the file. */
+  write(name: string, text: string): string {
+    writeFileSync(this.file(name), text)
+    return this.file(name)
+  }
+
+  run(id: number, ...words: readonly string[]): void {
+    if (this.#isClosed) return
+    const cli = id === 1 ? this.#patched : [process.execPath, mainProgram]
+    this.#daemons.set(id, new Daemon().run([...cli, ...words], this.file(`${id}.log`)))
+  }
+
+  startNode(id: number, config: string, ...more: readonly string[]): void {
+    this.run(id, ...daemonArgs('node', config, id, this.file(`${id}`)), ...more)
+  }
+
+  log(id: number): string {
+    return textOf(this.file(`${id}.log`))
+  }
+
+  /** Asks node 1. */
+  async ask<T>(request: { readonly do: string; readonly [field: string]: unknown }): Promise<T> {
+    return (await ask(controlPath(this.file('1')), request, timeoutMs)) as T
+  }
+
+  /** A condition that throws does not hold yet. Closing the stage ends the wait. */
+  async until(what: string, holds: () => Promise<unknown>): Promise<void> {
+    if (!(await until(() => this.#isClosed || holds().catch(() => false), timeoutMs, 200)))
+      throw new Error(`timed out waiting until ${what}`)
+  }
+
+  /** The segments of the daemons' stores, or the trace files of `muster run`. */
+  traces(): string[] {
+    const files = readdirSync(this.folder).filter(name => name.endsWith('.jsonl'))
+    return [...segmentsBelow(this.folder), ...files.map(name => this.file(name))]
+  }
+
+  async stop(id: number): Promise<void> {
+    const daemon = this.#daemons.get(id)
+    const late = setTimeout(() => daemon?.signal('SIGKILL'), stopMs)
+    await daemon?.stop('SIGTERM')
+    clearTimeout(late)
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    await Promise.all([...this.#daemons.keys()].map(id => this.stop(id)))
+    process.off('exit', this.#killAll)
+  }
+}
