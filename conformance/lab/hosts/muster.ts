@@ -29,6 +29,7 @@ export function muster(name: string, checkout: string, trace?: string): Stack {
     standby: (host, node, on) => host.run(...resources, on ? '--standby' : '--online', node),
     promote: (host, clone, node) => host.run(...resources, '--move', clone, '--promoted', '--node', node),
     tools: `${state}/tools`,
+    withTraceFile: () => muster(name, checkout, 'trace.jsonl'),
   }
 }
 

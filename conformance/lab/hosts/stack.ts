@@ -20,6 +20,8 @@ export interface Stack {
   readonly promote: (host: Host, clone: string, node: string) => Promise<Exit>
   /** The folder with crm_attribute and the like. */
   readonly tools: string
+  /** The same stack, whose nodes also write a trace file outside their state folder. */
+  readonly withTraceFile?: () => Stack
 }
 
 /** A node's own view of the cluster. Scenarios wait for it, but take the placement of resources from the observer. */

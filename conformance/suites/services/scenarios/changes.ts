@@ -2,7 +2,7 @@ import path from 'node:path'
 import type { Host } from '../../../lab/hosts/host.ts'
 import { replaceOverSocket } from '../../../lab/hosts/muster.ts'
 import { address, cibOf, otherAddress, web, withWitness } from '../cib.ts'
-import type { Cluster } from '../cluster.ts'
+import { Cluster } from '../cluster.ts'
 import { placements } from '../history.ts'
 import type { Scenario } from '../scenario.ts'
 
@@ -111,7 +111,8 @@ export const changes: readonly Scenario[] = [
       await c.install(web(c.nodes))
       const folder = stateFolder(c, c.last)
       await c.last.shell('cp -a $1 /run/old; mount -t tmpfs -o size=1m tmpfs $1; cp -a /run/old/. $1', folder)
-      await c.start(...c.hosts)
+      // The store on the full disk cannot record the saves to the reserve.
+      await new Cluster(c.lab, c.stack.withTraceFile?.() ?? c.stack).start(...c.hosts)
       await c.served(c.last)
       await c.idle()
       const { output } = await c.last.run('cp', '/dev/zero', `${folder}/filler`)
