@@ -240,6 +240,7 @@ describe('tidy', () => {
       'src/specs/keep-trees.ts',
       'src/cli/bundle/build.ts',
       'conformance/lab/hosts/observer.ts',
+      'conformance/lab/checker-thread.ts',
       'conformance/suites/listeners/load.ts',
       'src/editor/build-vsix.ts',
       'src/project/build-deb.ts',

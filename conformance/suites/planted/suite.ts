@@ -32,7 +32,7 @@ const sample = [
 ]
 /** A faulty run ends when its fault is noticed, or after this time. */
 const faultMs = 60_000
-/** A control goes on for this long after its workload, so that timers fire and leases are renewed. */
+/** A control continues for this long after its workload, so that timers fire and leases are renewed. */
 const controlMs = 4000
 
 /** Plants faults in the runtime of real processes, whose traces have to show them. Each workload also runs without one, as a control. */

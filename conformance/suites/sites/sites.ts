@@ -125,7 +125,7 @@ export class Sites {
 
   stackOf(host: Host): Stack {
     const earlier = this.#outdated.get(host)
-    if (earlier) return muster('earlier', earlier, null)
+    if (earlier) return muster('earlier', earlier)
     return this.#layout.stack === 'pacemaker' && this.first.includes(host) ? pacemaker : this.#muster
   }
 
