@@ -205,7 +205,6 @@ async function playRing(plan: Plan) {
     const chance = random(seed)
     for (let round = 1; round <= plan.rounds; round++)
       if (!note(`random round ${round} of seed ${seed}`, await randomRound(ring, all, chance))) break
-    if (muster.length >= 4 && !process.env.MUSTER_NIGHTLY) return { failures, played, looks: ring.looks }
     const lines = await ring.recheck()
     played++
     if (lines.length > 0) failures.push({ name: name('the traces'), lines })
