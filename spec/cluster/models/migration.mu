@@ -223,7 +223,7 @@ model MigrationRedefinedSourceLost of MigrationRedefined {
   }
   always changeApplied:
     (forall n in members: not n.up or n.idle and n.configured != "") implies forall o in room: o.startedAs != ""
-  expect holds, distinct 694_684
+  expect holds, distinct 694_756
 }
 
 /// The parameters change after a migration that only the source knows of, so only a repeated probe can find the guest.
