@@ -69,7 +69,9 @@ function segmentsOf(told: readonly string[]): Map<string, string[]> {
   for (const line of told)
     if (line.startsWith('ring ')) {
       parts.set(`${before}${from} and ${line}`, lines)
-      ;[before, from, lines] = [`${from}, `, line, []]
+      // Such a message may outlast a ring on which nothing was delivered.
+      const earlier = lines.some(one => one.includes(' says ')) ? '' : before
+      ;[before, from, lines] = [`${earlier}${from}, `, line, []]
     } else lines.push(line)
   return parts.set(`${before}${from} and the end`, lines)
 }
