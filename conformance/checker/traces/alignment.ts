@@ -10,8 +10,9 @@ export class Alignment {
   readonly #ended: { readonly place: string; readonly anchor?: string; readonly distance: number }[] = []
 
   ends(stretch: Stretch, latest: Iterable<Stretch>): void {
-    const lengthOf = ({ life, header }: Stretch): number => (life?.nextIndex() ?? 0) - (header.resumes?.index ?? 0)
-    const [anchor] = [...latest].filter(one => one.phase === 'running').sort((a, b) => lengthOf(b) - lengthOf(a))
+    // A clock that has not been put right yet is far from this one.
+    const apart = ({ time, offset }: Stretch): number => Math.abs(time + offset - stretch.time - stretch.offset)
+    const [anchor] = [...latest].filter(one => one.phase === 'running').sort((a, b) => apart(a) - apart(b))
     const distance = stretch.offset - (anchor?.offset ?? 0)
     this.#ended.push({ place: placeOf(stretch.at), distance, ...(anchor && { anchor: placeOf(anchor.at) }) })
   }

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { rec } from '../../../src/core/value.ts'
 import { loadDaemonSpecs } from '../../../src/specs/daemons.ts'
 import { linkMachines } from '../../../src/specs/load.ts'
 import { seed, usually } from '../../../src/testing/random.ts'
@@ -131,6 +132,28 @@ test('a violation that ended before the window does not count, and one that last
   expect(check(run('boot'), () => true, { since: 2 * origin }).reasons).toEqual([
     'the traces have no event of that time',
   ])
+})
+
+test('a node that was wrongly declared to be off is found when it forms a ring', () => {
+  const confirm = rec({ kind: 'Ask', id: 1, order: rec({ kind: 'ConfirmFenced', node: 2 }) })
+  plans.confirmed = {
+    nodes: 3,
+    seed: 1,
+    setup: () => {
+      const { respond, ...rest } = resources()
+      // Neither the fence device nor the agents of the isolated node answer.
+      const isAnswered = (sim, node) => sim.clock.now() < 1200 || (node !== 2 && sim.clock.now() >= 2600)
+      return { ...rest, respond: (sim, node, step) => isAnswered(sim, node) && respond(sim, node, step) }
+    },
+    acts: [
+      ...boots(0, 1, 2, 3),
+      { at: 1200, kind: 'split', groups: [[2], [1, 3]] },
+      { at: 2600, kind: 'tell', node: 1, signal: confirm },
+      { at: 3200, kind: 'tell', node: 2, signal: rec({ kind: 'RenewRing' }) },
+      ...stops(3600, 1, 2, 3),
+    ],
+  }
+  expect(report(check(run('confirmed'), () => true))).toMatch(/rejected.*reallyOff.*web/s)
 })
 
 test('a message that nobody sent is found in traces that begin and end anywhere', () => {

@@ -1,15 +1,15 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import type { Stack } from '../../../src/core/stack.ts'
 import type { BrokenLaw } from '../broken-laws.ts'
-import type { Step } from './history/history.ts'
-import type { HistoryChecker, Laws } from './laws.ts'
+import type { Laws } from './laws.ts'
+import { OwnRun } from './own-run.ts'
 import type { PropertyChecker } from './property-checker.ts'
 import type { Stretch } from './stretch.ts'
 
 /** The property checkers of a pass: one for each release, to which the nodes of other releases are unrecorded. */
 export class Judges {
-  /** For a user's own machines. Their properties need the whole history, so it ends at the first gap. */
-  own: (HistoryChecker & { readonly history: Map<NodeId, Step[]>; isCut: boolean }) | undefined
+  /** For a user's own machines, in place of the checkers. */
+  own: OwnRun | undefined
   readonly #checkers = new Map<Laws, PropertyChecker | undefined>()
   readonly #notes = new Set<string>()
   readonly #broken: readonly BrokenLaw[]
@@ -30,7 +30,7 @@ export class Judges {
     if (this.#checkers.has(laws) || this.own) return
     const own = laws.historyJudgeOf?.(stacks, header.model)
     if (own) {
-      this.own = { ...own, history: new Map(), isCut: false }
+      this.own = new OwnRun(own)
       return
     }
     const judge = laws.judgeOf(stacks, header.model, new Set(this.#broken.map(one => one.law)))
@@ -66,9 +66,8 @@ export class Judges {
   }
 
   cutHistory(node: NodeId): void {
-    if (!this.own || this.own.isCut) return
-    this.own.isCut = true
-    this.#notes.add(`properties, from the first gap of node ${node} on: they need the whole history`)
+    this.own?.gapOf(node)
+    if (this.own) this.#notes.add(`properties that involve node ${node}, beyond the first gap`)
   }
 
   properties(): string[] {

@@ -1,9 +1,11 @@
+import path from 'node:path'
 import type { Diagnostic } from '../../../src/core/diagnostic.ts'
 import type { Named, NodeId } from '../../../src/core/machine.ts'
 import type { Stack } from '../../../src/core/stack.ts'
 import { keepsOrder } from '../../../src/lang/typed.ts'
 import type { Event, Header } from '../../../src/trace/format.ts'
 import { type LineLocation, problemAt } from '../../../src/trace/read.ts'
+import { parseSegmentName } from '../../../src/trace/segments.ts'
 import { kindOf, senderOf } from '../../../src/trace/written.ts'
 import { type BrokenLaw, noteBroken, sayBroken } from '../broken-laws.ts'
 import { Alignment, placeOf } from './alignment.ts'
@@ -47,6 +49,7 @@ interface Located {
 
 /** So many unmatched receipts from recorded nodes cannot all have been in flight. */
 const maxUnmatched = 20
+const damaged = 'a file is damaged or not a trace'
 
 /** One pass through the merged events. Those before the window are replayed for their state, and reject nothing. */
 export class Pass {
@@ -67,6 +70,7 @@ export class Pass {
   readonly #judges: Judges
   readonly #extent: Extent
   readonly #alignment = new Alignment()
+  #damage: Diagnostic[] = []
   #steps = 0
 
   constructor(laws: Laws, lessons: Lessons, selection: Selection, mode: Mode) {
@@ -82,7 +86,7 @@ export class Pass {
       mixed: laws.mixed === true,
       stretches: this.#stretches,
       isOrdered: ({ header }) =>
-        header.observed === true && keepsOrder(this.#judges.own?.model.world.transport ?? 'datagram'),
+        header.observed === true && keepsOrder(this.#judges.own?.checker.model.world.transport ?? 'datagram'),
     })
     this.#extent = new Extent(this.#since, this.#causality.traffic)
   }
@@ -113,7 +117,8 @@ export class Pass {
   #take(next: Next): End | undefined {
     switch (next.kind) {
       case 'problem':
-        return this.#undetermined(['a file is damaged or not a trace'], [next.diagnostic])
+        this.#damage.push(next.diagnostic)
+        return parseSegmentName(next.diagnostic.file) ? undefined : this.#undetermined([damaged], this.#damage)
       case 'header':
         return this.#open(next)
       case 'over':
@@ -141,6 +146,8 @@ export class Pass {
   #open({ header, at, time }: Extract<Next, { kind: 'header' }>): End | undefined {
     const { node, incarnation, resumes, clockStep = 0 } = header
     const last = this.#stretches.get(node)
+    if (time !== undefined && time + clockStep <= this.#since)
+      this.#damage = this.#damage.filter(one => path.dirname(one.file) !== path.dirname(at.file))
     const isSameLife = resumes !== undefined && last?.header.incarnation === incarnation
     if (isSameLife && last.phase === 'running' && last.life?.nextIndex() === resumes.index) {
       const why = last.life.differsFrom(header)
@@ -316,7 +323,7 @@ export class Pass {
       outside && step && before && { index: event.index, outside, before, step, signals, early },
     )
     const { own } = this.#judges
-    if (own && !own.isCut) {
+    if (own) {
       if (this.#steps++ === maxSteps) return this.#undetermined([`the run has more than ${maxSteps} events`], [])
       record(own.history, life, event, next.at, replayed)
     }
@@ -356,17 +363,11 @@ export class Pass {
 
   #verdict(): Judgement {
     const { since, until } = this.#selection
+    const own = this.#judges.own?.verdict(this.#coverage(), this.#since)
+    if (this.#damage.length > 0 && own?.judgement !== 'rejected') return this.#undetermined([damaged], this.#damage)
     if (this.#extent.events === 0 && (since !== undefined || until !== undefined || this.#stretches.size === 0))
       return this.#undetermined(['the traces have no event of that time'], [])
-    const { own } = this.#judges
-    if (own && own.history.size > 0) {
-      const verdict = own.check(new Map([...own.history].sort(([a], [b]) => a - b)), this.#coverage())
-      if (verdict.judgement !== 'rejected' || verdict.rejection.time >= this.#since) return verdict
-      return this.#undetermined(
-        [`the properties need the whole history, which fails before the window: ${verdict.rejection.why}`],
-        [],
-      )
-    }
+    if (own) return own
     const broken = this.#judges.broken()
     if (broken.length === 0) return { judgement: 'accepted', ...this.#coverage() }
     return { judgement: 'undetermined', reasons: broken.map(sayBroken), diagnostics: [], ...this.#coverage([]) }
@@ -387,7 +388,7 @@ export class Pass {
 
   #coverage(broken: readonly string[] = this.#judges.broken().map(noteBroken)): Coverage {
     return {
-      ...this.#extent.coverage(this.#stretches, this.#judges.own?.model),
+      ...this.#extent.coverage(this.#stretches, this.#judges.own?.checker.model),
       properties: this.#judges.properties(),
       notes: [...broken, ...this.#extent.notes, ...this.#judges.notes()],
     }

@@ -62,14 +62,14 @@ export function restrictToActor(condition: TExpr): readonly TExpr[] {
   }))
 }
 
-/** Whether an expression, or a function that it calls, can reach nodes other than those already bound. */
-export function reachesOtherNodes(body: TExpr): boolean {
+/** Whether an expression, or a function that it calls, can reach nodes other than those already bound, by one of these forms. */
+export function reachesOtherNodes(body: TExpr, forms: readonly string[] = ['group', 'viewOf']): boolean {
   const seen = new Set<object>()
   function reaches(part: unknown): boolean {
     if (typeof part !== 'object' || part === null || seen.has(part)) return false
     seen.add(part)
     const { kind } = part as { readonly kind?: string }
-    if (kind === 'group' || kind === 'viewOf') return true
+    if (forms.includes(kind ?? '')) return true
     return Object.entries(part).some(([name, inner]) => name !== 'type' && name !== 'shape' && reaches(inner))
   }
   return reaches(body)

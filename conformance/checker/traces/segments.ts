@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs'
 import path from 'node:path'
 import type { NodeId } from '../../../src/core/machine.ts'
 import type { Header } from '../../../src/trace/format.ts'
@@ -30,7 +31,13 @@ export function chainsOf(files: readonly string[], window: Window = {}): string[
 /** A floating ticket member has a store on each of its hosts. Within one store, numbers are more reliable than times. */
 function interleaved(chain: string[]): string[] {
   if (!chain.every(parseSegmentName) || new Set(chain.map(file => path.dirname(file))).size < 2) return chain
-  return chain.sort((a, b) => (parseSegmentName(a)?.time ?? 0) - (parseSegmentName(b)?.time ?? 0))
+  const sizeOf = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0
+  // Of two copies of a segment, the later is the longer.
+  const bySize = chain.toSorted((a, b) => sizeOf(a) - sizeOf(b))
+  const longest = new Map(bySize.map(file => [path.basename(file), file]))
+  return chain
+    .filter(file => longest.get(path.basename(file)) === file)
+    .sort((a, b) => (parseSegmentName(a)?.time ?? 0) - (parseSegmentName(b)?.time ?? 0))
 }
 
 export function* linesOf(files: readonly string[]): Generator<Line> {

@@ -14,6 +14,7 @@ import {
   indices,
   keysOf,
   only,
+  pairs,
   put,
   size,
   union,
@@ -32,7 +33,7 @@ import {
   takeStep,
 } from '../../../src/core/reduce.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
-import { type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
+import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Released, ReleasedShape } from '../../cluster/controller.ts'
 import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from '../../cluster/fencer.ts'
@@ -127,6 +128,10 @@ export interface RecordedActivityState {
   readonly crashed: SortedSet<NodeId>
   /** The nodes whose results are known only as far as a recorded member delivers them. */
   readonly unrecorded: SortedSet<NodeId>
+  /**
+   * What ran on the nodes that an operator has declared to be off. It counts again if such a daemon forms another ring.
+   */
+  readonly declaredOff: SortedMap<Role, SortedSet<NodeId>>
   readonly armed: SortedSet<Named>
 }
 
@@ -143,6 +148,7 @@ function freshOfRecordedActivity(): RecordedActivityState {
     fences: true,
     crashed: emptySet<NodeId>(),
     unrecorded: emptySet<NodeId>(),
+    declaredOff: emptyMap<Role, SortedSet<NodeId>>(),
     armed: emptySet(),
   }
 }
@@ -156,6 +162,7 @@ function copyOfRecordedActivity(state: RecordedActivityState): Open<RecordedActi
     fences: state.fences,
     crashed: state.crashed,
     unrecorded: state.unrecorded,
+    declaredOff: state.declaredOff,
     armed: state.armed,
   }
 }
@@ -174,6 +181,7 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
       (x, { body, at }) => onAnnounced(x, body as Announced, at),
     ))
     .with('Obey', () => (x, { body, at }) => onObey(x, body as Obey, at))
+    .with('Regular', () => (x, { at }) => onRegular(x, at))
     .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecorded(x, at))
     .with('FirstCib', () => (x, { at }) => onFirstCib(x, at))
@@ -183,75 +191,76 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:59 */
+/** spec/cluster/models/evidence.mu:61 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
-  state.limits = x.wrote(3, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(4, valueAt(state.limits, node, '61:15'))
-  state.fences = x.wrote(5, transition.work.options.startupFencing)
-  if (x.asked(6, !state.fences)) {
+  state.limits = x.wrote(4, put(state.limits, node, limitsIn(transition.work)))
+  state.latest = x.wrote(5, valueAt(state.limits, node, '63:15'))
+  state.fences = x.wrote(6, transition.work.options.startupFencing)
+  if (x.asked(7, !state.fences)) {
     clearAll(x, state.crashed)
   }
-  state.crashed = x.wrote(7, emptySet<NodeId>())
+  state.crashed = x.wrote(8, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/evidence.mu:66 */
+/** spec/cluster/models/evidence.mu:68 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
-  if (!x.asked(8, ending.status === 0 && job.task !== 'notify')) return x.refuse(8)
+  if (!x.asked(9, ending.status === 0 && job.task !== 'notify')) return x.refuse(9)
   const started2 = Role$({ resource: job.name, promoted: false })
   const primary = alter(started2, { promoted: true })
   const role = job.task === 'promote' || ending.code === 8 ? primary : started2
-  if (x.asked(9, ending.code === 7 || job.task === 'stop' && ending.code === 0)) {
-    state.active = x.wrote(10, deactivated(state.active, setOf<Role>([started2, primary]), node))
-  } else if (x.asked(11, among<number>(ending.code, 0, 8))) {
-    state.active = x.wrote(12, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
+  state.declaredOff = x.wrote(10, deactivated(state.declaredOff, setOf<Role>([started2, primary]), node))
+  if (x.asked(11, ending.code === 7 || job.task === 'stop' && ending.code === 0)) {
+    state.active = x.wrote(12, deactivated(state.active, setOf<Role>([started2, primary]), node))
+  } else if (x.asked(13, among<number>(ending.code, 0, 8))) {
+    state.active = x.wrote(14, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
     const most = get(state.limits, node) ?? state.latest
     // the resource was only found active, or has no limit
-    if (!x.asked(13, among<string>(job.task, 'start', 'promote') && has(keysOf(most), role))) return x.refuse(13)
-    x.assert(14, 'once', withinLimit(state.active, role, valueAt(most, role, '78:46')))
+    if (!x.asked(15, among<string>(job.task, 'start', 'promote') && has(keysOf(most), role))) return x.refuse(15)
+    x.assert(16, 'once', withinLimit(state.active, role, valueAt(most, role, '81:46')))
   }
 }
 
-/** spec/cluster/models/evidence.mu:81 */
+/** spec/cluster/models/evidence.mu:84 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
   node: NodeId,
 ): void {
-  if (x.asked(15, done2 && action !== 'on')) {
+  if (x.asked(17, done2 && action !== 'on')) {
     clear(x, target)
   }
 }
 
-/** spec/cluster/models/evidence.mu:84 */
+/** spec/cluster/models/evidence.mu:87 */
 function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announced, node: NodeId): void {
   const { state } = x
   matched: {
     if (msg.kind === 'Fenced') {
       const { node: target, done: done2 } = msg
-      if (x.asked(16, done2)) {
+      if (x.asked(18, done2)) {
         clear(x, target)
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job } = msg
-      if (x.asked(17, has(state.unrecorded, from2))) {
+      if (x.asked(19, has(state.unrecorded, from2))) {
         forget(x, from2, job.name)
         break matched
       }
     }
     if (msg.kind === 'Relays') {
       const { satellite } = msg
-      if (x.asked(18, has(state.unrecorded, satellite))) {
+      if (x.asked(20, has(state.unrecorded, satellite))) {
         clear(x, satellite)
         break matched
       }
     }
     if (msg.kind === 'Brings') {
-      if (x.asked(19, has(state.unrecorded, from2))) {
+      if (x.asked(21, has(state.unrecorded, from2))) {
         clearAll(x, state.unrecorded)
         break matched
       }
@@ -263,74 +272,96 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
   }
 }
 
-/** spec/cluster/models/evidence.mu:97 */
+/** spec/cluster/models/evidence.mu:100 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
-  if (!x.asked(20, order.kind === 'ConfirmFenced')) return x.refuse(20) // the input does not report a fenced node
+  const { state } = x
+  if (!x.asked(22, order.kind === 'ConfirmFenced')) return x.refuse(22) // the input does not report a fenced node
   if (order.kind === 'ConfirmFenced') {
     const { node: target } = order
+    for (const role of pairs(state.active).filter(
+      ([r, nodes]) => has(nodes, target) && !has(state.unrecorded, target)
+    ).map(([r, nodes]) => r)) {
+      state.declaredOff = x.wrote(23, activated(state.declaredOff, role, target))
+    }
     clear(x, target)
   } else {}
 }
 
+/** spec/cluster/models/evidence.mu:109 */
+function onRegular(x: RecordedActivityWork, node: NodeId): void {
+  const { state } = x
+  for (const role of pairs(state.declaredOff).filter(
+    ([r, nodes]) => has(nodes, node) && has(keysOf(state.latest), r)
+  ).map(([r, nodes]) => r)) {
+    x.assert(
+      24,
+      'reallyOff',
+      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '114:76')),
+    )
+  }
+}
+
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:102)
+ * (spec/cluster/models/evidence.mu:120)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(21, !state.fences)) {
+  if (x.asked(25, !state.fences)) {
     clear(x, node)
   }
-  if (x.asked(22, size(state.limits) === 0)) {
-    state.crashed = x.wrote(23, union(state.crashed, setOf<NodeId>([node])))
+  if (x.asked(26, size(state.limits) === 0)) {
+    state.crashed = x.wrote(27, union(state.crashed, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster/models/evidence.mu:106 */
+/** spec/cluster/models/evidence.mu:124 */
 function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  state.unrecorded = x.wrote(24, union(state.unrecorded, setOf<NodeId>([node])))
-  state.limits = x.wrote(25, dropKeys(state.limits, setOf<NodeId>([node])))
+  believeOff(x, node)
+  state.unrecorded = x.wrote(28, union(state.unrecorded, setOf<NodeId>([node])))
+  state.limits = x.wrote(29, dropKeys(state.limits, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:110 */
+/** spec/cluster/models/evidence.mu:129 */
 function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(26, has(state.unrecorded, node))) {
+  believeOff(x, node)
+  if (x.asked(30, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:113 */
+/** spec/cluster/models/evidence.mu:133 */
 function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
-  if (x.asked(27, has(state.unrecorded, node))) {
+  if (x.asked(31, has(state.unrecorded, node))) {
     recordedAgain(x, node)
   }
 }
 
-/** spec/cluster/models/evidence.mu:116 */
+/** spec/cluster/models/evidence.mu:136 */
 function onResumedRemoteExecutor(x: RecordedActivityWork, node: NodeId): void {
   recordedAgain(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:117 */
+/** spec/cluster/models/evidence.mu:137 */
 function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedController, node: NodeId): void {
   const { state } = x
   recordedAgain(x, node)
-  state.latest = x.wrote(28, emptyMap<Role, number>())
-  if (!x.asked(29, replica.cluster.cib.quorate)) return x.refuse(29) // the node may have been fenced by isolation
+  state.latest = x.wrote(32, emptyMap<Role, number>())
+  if (!x.asked(33, replica.cluster.cib.quorate)) return x.refuse(33) // the node may have been fenced by isolation
   for (const h of own.histories.items) {
     const last2 = lastAction(h.outcomes)
     matched: {
       if (last2 !== null) {
         if (x.asked(
-          30,
+          34,
           among<string>(last2.task, 'start', 'promote', 'demote', 'monitor') &&
             h.outcomes.items.every(o => o.status === 0 && among<number>(o.code, 0, 8) && !o.latest),
         )) {
           state.active = x.wrote(
-            31,
+            35,
             activated(
               state.active,
               Role$({ resource: h.name, promoted: last2.task === 'promote' || last2.code === 8 }),
@@ -347,13 +378,13 @@ function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedC
   }
 }
 
-/** spec/cluster/models/evidence.mu:49 */
+/** spec/cluster/models/evidence.mu:51 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
 }
 
-/** spec/cluster/models/evidence.mu:50 */
+/** spec/cluster/models/evidence.mu:52 */
 function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
   for (const node of nodes.items) {
     clear(x, node)
@@ -362,7 +393,7 @@ function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
 
 /**
  * The node may know of stops and fencings that no recorded member has delivered.
- * (spec/cluster/models/evidence.mu:54)
+ * (spec/cluster/models/evidence.mu:56)
  */
 function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
@@ -370,10 +401,16 @@ function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   state.unrecorded = x.wrote(1, without(state.unrecorded, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:94 */
+/** spec/cluster/models/evidence.mu:97 */
 function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, only(keysOf(state.active), r => r.resource === resource), node))
+}
+
+/** spec/cluster/models/evidence.mu:116 */
+function believeOff(x: RecordedActivityWork, node: NodeId): void {
+  const { state } = x
+  state.declaredOff = x.wrote(3, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
 }
 
 const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
@@ -383,38 +420,42 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 49, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 1 */ { kind: 'assign', file, line: 56, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
-  /* 2 */ { kind: 'assign', file, line: 95, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 60, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 4 */ { kind: 'assign', file, line: 61, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 5 */ { kind: 'assign', file, line: 62, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 6 */ { kind: 'if', file, line: 63, column: 8, text: 'not fences' },
-  /* 7 */ { kind: 'assign', file, line: 64, column: 5, text: 'crashed := {}', field: 'crashed' },
-  /* 8 */ { kind: 'when', file, line: 67, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
-  /* 9 */ { kind: 'if', file, line: 71, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
-  /* 10 */ { kind: 'assign', file, line: 72, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 11 */ { kind: 'if', file, line: 73, column: 15, text: 'ending.code in { 0, 8 }' },
-  /* 12 */ { kind: 'assign', file, line: 74, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 13 */ { kind: 'when', file, line: 76, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 14 */ { kind: 'assert', file, line: 78, column: 20, text: 'withinLimit(active, role, most[role])' },
-  /* 15 */ { kind: 'if', file, line: 82, column: 8, text: 'done and action != "on"' },
-  /* 16 */ { kind: 'where', file, line: 87, column: 37, text: 'done' },
-  /* 17 */ { kind: 'where', file, line: 88, column: 37, text: 'from in unrecorded' },
-  /* 18 */ { kind: 'where', file, line: 89, column: 44, text: 'satellite in unrecorded' },
-  /* 19 */ { kind: 'where', file, line: 90, column: 31, text: 'from in unrecorded' },
-  /* 20 */ { kind: 'when', file, line: 98, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 21 */ { kind: 'if', file, line: 103, column: 8, text: 'not fences' },
-  /* 22 */ { kind: 'if', file, line: 104, column: 8, text: 'limits == {}' },
-  /* 23 */ { kind: 'assign', file, line: 104, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
-  /* 24 */ { kind: 'assign', file, line: 107, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
-  /* 25 */ { kind: 'assign', file, line: 108, column: 5, text: 'limits := limits - { node }', field: 'limits' },
-  /* 26 */ { kind: 'if', file, line: 111, column: 8, text: 'node in unrecorded' },
-  /* 27 */ { kind: 'if', file, line: 114, column: 8, text: 'node in unrecorded' },
-  /* 28 */ { kind: 'assign', file, line: 119, column: 5, text: 'latest := {}', field: 'latest' },
-  /* 29 */ { kind: 'when', file, line: 120, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
-  /* 30 */ { kind: 'where', file, line: 123, column: 13, text: 'last.task in { "start", "promote", "demote", "monitor" } and forall o in h.entries: o.status == 0 and o.code in { 0, 8 } and not o.isLastFailure' },
-  /* 31 */ { kind: 'assign', file, line: 125, column: 9, text: 'active := activated(active, Role(resource: h.name, promoted: last.task == "promote" or last.code == 8), node)', field: 'active' },
+  /* 0 */ { kind: 'assign', file, line: 51, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 1 */ { kind: 'assign', file, line: 58, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
+  /* 2 */ { kind: 'assign', file, line: 98, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 117, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
+  /* 4 */ { kind: 'assign', file, line: 62, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 5 */ { kind: 'assign', file, line: 63, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 6 */ { kind: 'assign', file, line: 64, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 7 */ { kind: 'if', file, line: 65, column: 8, text: 'not fences' },
+  /* 8 */ { kind: 'assign', file, line: 66, column: 5, text: 'crashed := {}', field: 'crashed' },
+  /* 9 */ { kind: 'when', file, line: 69, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
+  /* 10 */ { kind: 'assign', file, line: 73, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
+  /* 11 */ { kind: 'if', file, line: 74, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
+  /* 12 */ { kind: 'assign', file, line: 75, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 13 */ { kind: 'if', file, line: 76, column: 15, text: 'ending.code in { 0, 8 }' },
+  /* 14 */ { kind: 'assign', file, line: 77, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 15 */ { kind: 'when', file, line: 79, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 16 */ { kind: 'assert', file, line: 81, column: 20, text: 'withinLimit(active, role, most[role])' },
+  /* 17 */ { kind: 'if', file, line: 85, column: 8, text: 'done and action != "on"' },
+  /* 18 */ { kind: 'where', file, line: 90, column: 37, text: 'done' },
+  /* 19 */ { kind: 'where', file, line: 91, column: 37, text: 'from in unrecorded' },
+  /* 20 */ { kind: 'where', file, line: 92, column: 44, text: 'satellite in unrecorded' },
+  /* 21 */ { kind: 'where', file, line: 93, column: 31, text: 'from in unrecorded' },
+  /* 22 */ { kind: 'when', file, line: 101, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 23 */ { kind: 'assign', file, line: 106, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
+  /* 24 */ { kind: 'assert', file, line: 114, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
+  /* 25 */ { kind: 'if', file, line: 121, column: 8, text: 'not fences' },
+  /* 26 */ { kind: 'if', file, line: 122, column: 8, text: 'limits == {}' },
+  /* 27 */ { kind: 'assign', file, line: 122, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
+  /* 28 */ { kind: 'assign', file, line: 126, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
+  /* 29 */ { kind: 'assign', file, line: 127, column: 5, text: 'limits := limits - { node }', field: 'limits' },
+  /* 30 */ { kind: 'if', file, line: 131, column: 8, text: 'node in unrecorded' },
+  /* 31 */ { kind: 'if', file, line: 134, column: 8, text: 'node in unrecorded' },
+  /* 32 */ { kind: 'assign', file, line: 139, column: 5, text: 'latest := {}', field: 'latest' },
+  /* 33 */ { kind: 'when', file, line: 140, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
+  /* 34 */ { kind: 'where', file, line: 143, column: 13, text: 'last.task in { "start", "promote", "demote", "monitor" } and forall o in h.entries: o.status == 0 and o.code in { 0, 8 } and not o.isLastFailure' },
+  /* 35 */ { kind: 'assign', file, line: 145, column: 9, text: 'active := activated(active, Role(resource: h.name, promoted: last.task == "promote" or last.code == 8), node)', field: 'active' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -433,6 +474,11 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
     { name: 'fences', shape: { kind: 'bool' }, durable: false },
     { name: 'crashed', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'unrecorded', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    {
+      name: 'declaredOff',
+      shape: { kind: 'map', key: RoleShape, of: { kind: 'set', of: { kind: 'node' } } },
+      durable: false,
+    },
   ],
   fresh: freshOfRecordedActivity,
   react: reactOfRecordedActivity,
@@ -447,7 +493,7 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: 'da5e3d440818266a9ecd21bda043e9020b32e134e363396675d8ec9ae5f2ffea',
+  hash: 'c17f01976bfe8db2f99e3ef45db62774e68b36516bb0e08bda1da2763735af84',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -459,6 +505,7 @@ export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityS
     FencingOverShape,
     AnnouncedShape,
     ObeyShape,
+    RegularShape,
     UnrecordedShape,
     FirstCibShape,
     RemoteStartedShape,
@@ -520,19 +567,19 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .with('FirstCib', () => (x, { at }) => onFirstCibOfRecordedFencing(x, at))
     .with('RemoteStarted', () => (x, { at }) => onRemoteStartedOfRecordedFencing(x, at))
     .with('Unrecorded', () => (x, { at }) => onUnrecordedOfRecordedFencing(x, at))
-    .with('Regular', () => (x, { body, at }) => onRegular(x, body as Regular, at))
+    .with('Regular', () => (x, { body, at }) => onRegularOfRecordedFencing(x, body as Regular, at))
     .with('Finished', () => (x, { body, at }) => onFinishedOfRecordedFencing(x, body as Finished, at))
     .with('Released', () => (x, { at }) => onReleased(x, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:139 */
+/** spec/cluster/models/evidence.mu:159 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:142 */
+/** spec/cluster/models/evidence.mu:162 */
 function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
@@ -540,7 +587,7 @@ function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: 
   }
 }
 
-/** spec/cluster/models/evidence.mu:145 */
+/** spec/cluster/models/evidence.mu:165 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -553,19 +600,19 @@ function onFencingOverOfRecordedFencing(
   state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:149 */
+/** spec/cluster/models/evidence.mu:169 */
 function onFirstCibOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:150 */
+/** spec/cluster/models/evidence.mu:170 */
 function onRemoteStartedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
 /**
  * It may have restarted. Only the next plan shows how the cluster fences.
- * (spec/cluster/models/evidence.mu:152)
+ * (spec/cluster/models/evidence.mu:172)
  */
 function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
@@ -573,17 +620,17 @@ function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): vo
   state.isolates = x.wrote(8, true)
 }
 
-/** spec/cluster/models/evidence.mu:160 */
-function onRegular(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
+/** spec/cluster/models/evidence.mu:180 */
+function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
     9,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '161:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '181:54')),
   )
 }
 
-/** spec/cluster/models/evidence.mu:163 */
+/** spec/cluster/models/evidence.mu:183 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -593,13 +640,13 @@ function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Fi
   )
 }
 
-/** spec/cluster/models/evidence.mu:166 */
+/** spec/cluster/models/evidence.mu:186 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(11, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:156 */
+/** spec/cluster/models/evidence.mu:176 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -613,18 +660,18 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 157, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 158, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 140, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 143, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 143, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 146, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 146, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 147, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assign', file, line: 154, column: 5, text: 'isolates := true', field: 'isolates' },
-  /* 9 */ { kind: 'assert', file, line: 161, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 10 */ { kind: 'assert', file, line: 164, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
-  /* 11 */ { kind: 'assert', file, line: 166, column: 47, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 177, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 178, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 2 */ { kind: 'assign', file, line: 160, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 3 */ { kind: 'if', file, line: 163, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 4 */ { kind: 'assign', file, line: 163, column: 40, text: 'targets := targets + { target }', field: 'targets' },
+  /* 5 */ { kind: 'if', file, line: 166, column: 8, text: 'done and target in targets and not isolates' },
+  /* 6 */ { kind: 'assign', file, line: 166, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 7 */ { kind: 'assign', file, line: 167, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 174, column: 5, text: 'isolates := true', field: 'isolates' },
+  /* 9 */ { kind: 'assert', file, line: 181, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 10 */ { kind: 'assert', file, line: 184, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
+  /* 11 */ { kind: 'assert', file, line: 186, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -640,7 +687,7 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:132)
+ * (spec/cluster/models/evidence.mu:152)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',

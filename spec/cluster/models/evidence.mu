@@ -45,6 +45,8 @@ monitor RecordedActivity {
     crashed: set<Node> = {}
     /// The nodes whose results are known only as far as a recorded member delivers them.
     unrecorded: set<Node> = {}
+    /// What ran on the nodes that an operator has declared to be off. It counts again if such a daemon forms another ring.
+    declaredOff: Activity = {}
   }
   routine clear(node: Node) { active := deactivated(active, keys(active), node) }
   routine clearAll(nodes: set<Node>) {
@@ -68,6 +70,7 @@ monitor RecordedActivity {
     let started = Role(resource: job.name, promoted: false)
     let primary = started with { promoted: true }
     let role = if job.task == "promote" or ending.code == 8 then primary else started
+    declaredOff := deactivated(declaredOff, { started, primary }, node)
     if ending.code == 7 or job.task == "stop" and ending.code == 0 {
       active := deactivated(active, { started, primary }, node)
     } else if ending.code in { 0, 8 } {
@@ -96,7 +99,22 @@ monitor RecordedActivity {
   }
   on ApplyRequest(order) at node {
     when order is ConfirmFenced(target) else "the input does not report a fenced node"
+    for role in [
+      r
+      for r, nodes in active
+      where target in nodes and target not in unrecorded
+    ] { declaredOff := activated(declaredOff, role, target) }
     clear(target)
+  }
+  on Regular at node {
+    for role in [
+      r
+      for r, nodes in declaredOff
+      where node in nodes and r in keys(latest)
+    ] { assert reallyOff: withinLimit(activated(active, role, node), role, latest[role]) }
+  }
+  routine believeOff(node: Node) {
+    declaredOff := deactivated(declaredOff, keys(declaredOff), node)
   }
   /// Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
   on crash at node {
@@ -104,10 +122,12 @@ monitor RecordedActivity {
     if limits == {} { crashed := crashed + { node } }
   }
   on Unrecorded at node {
+    believeOff(node)
     unrecorded := unrecorded + { node }
     limits := limits - { node }
   }
   on FirstCib at node {
+    believeOff(node)
     if node in unrecorded { recordedAgain(node) }
   }
   on RemoteStarted at node {

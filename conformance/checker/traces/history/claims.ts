@@ -140,6 +140,8 @@ function ofProperty(property: TProperty, { model, groups, partial, incomplete }:
   const reads = [condition, ...(goal ? [goal] : [])].map(one => readsOf(one, monitor))
   const monitors = reads.some(one => one.monitors) ? model.monitors.map(one => one.name) : []
   const over = property.temporal === 'always' && monitors.length === 0 ? universalOver(condition) : undefined
+  // It names its nodes one by one, so its evaluation shows whether one of them lacks a trace.
+  const isExplicit = property.temporal === 'always' && monitors.length === 0 && !reachesOtherNodes(condition, ['group'])
   const empty = over?.find(group => groups.get(group)?.length === 0)
   const network = reads.some(one => one.network)
     ? 'it refers to the network or to pauses, which traces do not record'
@@ -152,9 +154,9 @@ function ofProperty(property: TProperty, { model, groups, partial, incomplete }:
     monitors,
     fields: reads.flatMap(one => one.fields),
     local: over?.length === 1 && !model.world.views,
-    obstacle: network ?? (over ? empty && `no node of ${empty} has a trace here` : partial),
+    obstacle: network ?? (over || isExplicit ? empty && `no node of ${empty} has a trace here` : partial),
     notBinding: undefined,
-    uncertainty: over ? undefined : incomplete,
+    uncertainty: over || isExplicit ? undefined : incomplete,
   }
 }
 
