@@ -2,6 +2,7 @@
 export const slowTests: readonly string[] = [
   'conformance/checker/explain/explain.test.ts',
   'conformance/checker/traces/conform.test.ts',
+  'conformance/checker/traces/cuts.test.ts',
   'conformance/suites/logs/logs.test.ts',
   'conformance/suites/membership/refinement.test.ts',
   'conformance/suites/readme.test.ts',

@@ -207,6 +207,6 @@ mutant RecoversFailedProbe of Controller on FrozenProbe {
 
 /// A resource that is deleted and configured again is started without the probes that follow a fencing.
 mutant ForgetsDeletedDoubt of Controller on MigrationDeletedAndRestored {
-  change `if input.protocol < gateProtocol { return configured }` to `if input.protocol <= gateProtocol { return configured }`
+  change `< gateProtocol { return configured }` to `<= gateProtocol { return configured }`
   caught by nothingRefused
 }
