@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { archiveSpecs } from '../src/specs/earlier.ts'
+import { archiveSpecs } from '../src/spec-loader/earlier.ts'
 import { run, suites } from './suites/run.ts'
 
 const command = new Command('conformance')

@@ -7,7 +7,7 @@ const root = path.resolve(import.meta.dirname, '..')
 
 const language = ['core', 'lang']
 const ring = ['os', 'core', 'trace', 'formats', 'gen', 'runtime/host']
-const groups = [...ring, 'specs', 'runtime/ring']
+const groups = [...ring, 'spec-loader', 'runtime/ring']
 const running = [...groups, 'runtime/protocol', 'runtime/groups', 'runtime/control', 'runtime/daemon']
 /** The services, each in its own folder. */
 const services = [
@@ -28,8 +28,8 @@ const anything = [
     'report',
     'client',
     'gen',
-    'specs',
-    'search',
+    'spec-loader',
+    'explore-runner',
     'evidence',
     'advise',
     'policy',
@@ -67,11 +67,11 @@ const mayImport: Record<string, readonly string[]> = {
   'runtime/ipc': running,
   'runtime/satellites': [...running, 'runtime/ipc', 'runtime/resources'],
   'runtime/resources': [...running, 'policy'],
-  'runtime/model': [...groups, 'lang', 'explore', 'specs'],
+  'runtime/model': [...groups, 'lang', 'explore', 'spec-loader'],
   launch: [...running, ...services, 'policy', 'simulate'],
   api: ['simulate', 'runtime/model'],
-  specs: [...language, 'formats', 'gen', 'trace'],
-  search: [...language, 'explore', 'report', 'specs'],
+  'spec-loader': [...language, 'formats', 'gen', 'trace'],
+  'explore-runner': [...language, 'explore', 'report', 'spec-loader'],
   advise: [
     'policy',
     ...language,
@@ -81,16 +81,16 @@ const mayImport: Record<string, readonly string[]> = {
     'report',
     'runtime/control',
     'simulate',
-    'search',
-    'specs',
+    'explore-runner',
+    'spec-loader',
   ],
-  evidence: [...language, 'emit', 'explore', 'report', 'search', 'simulate', 'specs'],
-  editor: [...language, 'specs'],
-  project: ['specs', 'emit'],
+  evidence: [...language, 'emit', 'explore', 'report', 'explore-runner', 'simulate', 'spec-loader'],
+  editor: [...language, 'spec-loader'],
+  project: ['spec-loader', 'emit'],
   'conformance/checker': anything,
   'conformance/lab': [...anything, 'conformance/checker'],
   'conformance/suites': [...anything, 'testing', 'conformance/checker', 'conformance/lab'],
-  conformance: ['specs', 'conformance/suites'],
+  conformance: ['spec-loader', 'conformance/suites'],
   bench: [...anything, 'conformance/checker', 'conformance/suites'],
   cli: [...anything, 'conformance/checker'],
 }
@@ -235,9 +235,9 @@ describe('tidy', () => {
     const entries = [
       'src/cli/main.ts',
       'src/bench/main.ts',
-      'src/search/team-worker.ts',
+      'src/explore-runner/team-worker.ts',
       'src/advise/corosync/matrix-worker.ts',
-      'src/specs/keep-trees.ts',
+      'src/spec-loader/keep-trees.ts',
       'src/cli/bundle/build.ts',
       'conformance/lab/hosts/observer.ts',
       'conformance/lab/checker-thread.ts',

@@ -9,7 +9,7 @@ import {
 import type { AssertionErrorHandler } from '../../src/lang/interpret/frame.ts'
 import { interpretMachine } from '../../src/lang/interpret/machine.ts'
 import type { TProgram } from '../../src/lang/typed.ts'
-import { machinesOf } from '../../src/specs/load.ts'
+import { machinesOf } from '../../src/spec-loader/load.ts'
 
 /** A monitor of a spec. One of its assertions is called broken if it has a runtime error, not if it is violated. */
 export interface Laws extends AnyMachine {

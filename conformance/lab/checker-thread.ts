@@ -2,8 +2,8 @@
 
 import { parentPort } from 'node:worker_threads'
 import { memoised } from '../../src/policy/lookup.ts'
-import { daemonStacks, loadDaemonSpecs } from '../../src/specs/daemons.ts'
-import { loadSpecs, shippedFolder } from '../../src/specs/load.ts'
+import { daemonStacks, loadDaemonSpecs } from '../../src/spec-loader/daemons.ts'
+import { loadSpecs, shippedFolder } from '../../src/spec-loader/load.ts'
 import { type Laws, lawsOf } from '../checker/traces/laws.ts'
 import { conformAcrossReleases } from '../checker/traces/releases.ts'
 import { firstHeaderOf } from '../checker/traces/segments.ts'

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
-import { packageRoot } from '../../src/specs/load.ts'
+import { packageRoot } from '../../src/spec-loader/load.ts'
 import { muster } from '../../src/testing/muster.ts'
 import { nightly, thorough } from '../../src/testing/random.ts'
 

@@ -4,7 +4,7 @@ import { type CorosyncConf, readCorosyncConf } from '../formats/corosync-conf.ts
 import type { Setup } from '../simulate/cluster/setup.ts'
 import { simulateClusters } from '../simulate/cluster/simulate.ts'
 import { shippedSpec } from '../simulate/cluster/spec.ts'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 
 const runs = 40
 

@@ -6,7 +6,7 @@ import { confText } from '../formats/print-conf.ts'
 import { configureFromConf } from '../runtime/control/configure.ts'
 import { evsCodec } from '../runtime/ring/codec.ts'
 import { createSim, type Sim, type SimOptions } from '../simulate/sim.ts'
-import { corosyncStack } from '../specs/stacks.ts'
+import { corosyncStack } from '../spec-loader/stacks.ts'
 
 const nodelist = [1, 2, 3].map(id => ({ ring0_addr: `127.0.0.${id}`, nodeid: id }))
 const conf = confText({ totem: { transport: 'udpu' }, nodes: nodelist })

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import path from 'node:path'
 import { missingForSpin, type SpinRun, type Verifier, verifier } from '../../conformance/suites/spin/spin.ts'
 import { references } from '../../conformance/suites/spin/suite.ts'
-import { loadSpecs, modelsOf, packageRoot } from '../specs/load.ts'
+import { loadSpecs, modelsOf, packageRoot } from '../spec-loader/load.ts'
 import { median } from './figures.ts'
 
 /** Each figure is the median of this many runs, in which the engines alternate. */

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 
 /** The number of runs of which a benchmark reports the median. The programs that it compares alternate. */
 export const rounds = Number(process.env.MUSTER_ROUNDS ?? 3)

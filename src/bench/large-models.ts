@@ -5,7 +5,7 @@ import { ewd998, simpleRegular } from '../../conformance/suites/spin/examples.ts
 import { missingForSpin, type SpinRun, verifier } from '../../conformance/suites/spin/spin.ts'
 import { references } from '../../conformance/suites/spin/suite.ts'
 import type { Twin } from '../../conformance/suites/spin/twin.ts'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 import { writeFigures } from './figures.ts'
 import { type MeasuredCheck, measuredCheck } from './measured-check.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 
 /** The bulk of a log: a host's other programs, Pacemaker's detail lines, or one repeated message of corosync. */
 export type Mix = 'syslog' | 'pacemaker' | 'corosync'

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 import { type Mix, recorded, routine } from './log-mix.ts'
 
 const megabytes = Number(process.env.MUSTER_LOG_MB ?? 1_000)

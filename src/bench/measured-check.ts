@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { timed } from '../../conformance/suites/spin/timed.ts'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 
 /** The result and the cost of one `muster check`, as a whole process. */
 export interface MeasuredCheck {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { closeSync, existsSync, mkdtempSync, openSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 
 /** Node count, primitive count and cluster state. The three sizes without probes show how the time scales. */
 const sizes = [

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 import { median, rounds, writeFigures } from './figures.ts'
 import { measuredCheck } from './measured-check.ts'
 

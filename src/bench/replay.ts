@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { conform } from '../../conformance/checker/traces/conform.ts'
 import { lawsOf } from '../../conformance/checker/traces/laws.ts'
-import { loadSpecs } from '../specs/load.ts'
+import { loadSpecs } from '../spec-loader/load.ts'
 import { benchCluster, benchMessage } from './cluster.ts'
 
 /** `rate` is the number of 64-byte messages per millisecond. */

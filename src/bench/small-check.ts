@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { builtRelease } from '../../conformance/suites/installed/releases.ts'
 import { timed } from '../../conformance/suites/spin/timed.ts'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 import { median } from './figures.ts'
 
 /** Release 0.1.0, which loaded every module and checked every spec before it began. */

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { folderWith } from '../specs/testing/folder.ts'
+import { folderWith } from '../spec-loader/testing/folder.ts'
 import { muster } from '../testing/muster.ts'
 
 const tank = `signal Fill(amount: int)

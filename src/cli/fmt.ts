@@ -2,8 +2,8 @@ import { readFileSync, realpathSync, renameSync, rmSync, statSync, writeFileSync
 import path from 'node:path'
 import { format, hasEarlierLayout } from '../lang/format.ts'
 import { parse } from '../lang/parse.ts'
-import { projectRoot, readSources, specFolder } from '../specs/load.ts'
-import { print } from '../specs/problems.ts'
+import { projectRoot, readSources, specFolder } from '../spec-loader/load.ts'
+import { print } from '../spec-loader/problems.ts'
 import { refuse } from './shared/refuse.ts'
 
 /**

@@ -6,7 +6,7 @@ import type { TProgram } from '../lang/typed.ts'
 import { packed, tarballName } from '../project/pack.ts'
 import { templateFiles } from '../project/template.ts'
 import { conventionsOf } from '../project/tsconfig.ts'
-import { loadPortable } from '../specs/load.ts'
+import { loadPortable } from '../spec-loader/load.ts'
 import { refuse } from './shared/refuse.ts'
 
 /** Creates a project. The folder may exist, provided that no file in it would be overwritten. */

@@ -1,4 +1,4 @@
-import { compileLate } from '../search/compile-late.ts'
+import { compileLate } from '../explore-runner/compile-late.ts'
 import { check } from './commands/check.ts'
 import { execute, parserOf } from './commands/parser.ts'
 

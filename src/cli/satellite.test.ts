@@ -8,7 +8,7 @@ import { controlPath, openControl } from '../runtime/control/control.ts'
 import type { Status } from '../runtime/control/event-log.ts'
 import { authkey } from '../runtime/ring/authkey.ts'
 import { satelliteConfig, startSatellite } from '../runtime/satellites/satellite-live.ts'
-import { parentMachine, remoteStack, satelliteStack } from '../specs/stacks.ts'
+import { parentMachine, remoteStack, satelliteStack } from '../spec-loader/stacks.ts'
 import { run } from './satellites.ts'
 
 function stateFolder(): string {

@@ -12,7 +12,7 @@ import {
   type SatellitesFile,
   satellitesIn,
 } from '../runtime/satellites/satellites-file.ts'
-import { parentMachine, remoteStack, satelliteStack } from '../specs/stacks.ts'
+import { parentMachine, remoteStack, satelliteStack } from '../spec-loader/stacks.ts'
 import { exitCodeOf, localNodeOf, logger, untilEnded } from './shared/daemon.ts'
 import { protectFromLoad } from './shared/real-time.ts'
 

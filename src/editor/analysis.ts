@@ -5,8 +5,8 @@ import { checkParsed, elaborated } from '../lang/check-parsed.ts'
 import type { SourceTree } from '../lang/elaborate/context.ts'
 import { isLibrary, libraryFiles } from '../lang/library.ts'
 import type { TProgram } from '../lang/typed.ts'
-import { closure, parsedSource, type Source, withLibrary } from '../specs/load.ts'
-import { isSpecFile, packageRoot } from '../specs/project.ts'
+import { closure, parsedSource, type Source, withLibrary } from '../spec-loader/load.ts'
+import { isSpecFile, packageRoot } from '../spec-loader/project.ts'
 
 /** Files that are checked together, as they stand in the editor. */
 export interface Analysis {

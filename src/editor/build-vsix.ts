@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process'
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { packageRoot } from '../specs/project.ts'
+import { packageRoot } from '../spec-loader/project.ts'
 
 // `npm run vsix`. The tools that pack an extension are hundreds of packages, so they are installed only here, in a copy.
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-vsix-'))

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { isLibrary } from '../lang/library.ts'
-import { packageRoot, type Source } from '../specs/load.ts'
+import { packageRoot, type Source } from '../spec-loader/load.ts'
 
 export interface ModelCheck {
   readonly holds: boolean

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import oniguruma from 'vscode-oniguruma'
 import textmate from 'vscode-textmate'
 import { lex, reserved } from '../lang/lexer.ts'
-import { shippedFolder } from '../specs/project.ts'
+import { shippedFolder } from '../spec-loader/project.ts'
 
 await oniguruma.loadWASM(readFileSync(createRequire(import.meta.url).resolve('vscode-oniguruma/release/onig.wasm')))
 const file = path.join(import.meta.dirname, 'vscode/muster.tmLanguage.json')

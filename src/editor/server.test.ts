@@ -5,7 +5,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { type CodeLens, createMessageConnection, type PublishDiagnosticsParams } from 'vscode-languageserver/node'
-import { folderWith } from '../specs/testing/folder.ts'
+import { folderWith } from '../spec-loader/testing/folder.ts'
 import { cli } from '../testing/muster.ts'
 
 const lamp =

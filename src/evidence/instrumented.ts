@@ -7,9 +7,9 @@ import { type Exports, libraries, link } from '../emit/link.ts'
 import { emitModule } from '../emit/module.ts'
 import { probeLibrary, probesOf } from '../emit/probes.ts'
 import type { TMachine, TModule, TProgram, TStmt } from '../lang/typed.ts'
-import { provideExterns } from '../specs/externs/machines.ts'
-import { provideServices } from '../specs/externs/services.ts'
-import { machinesOf } from '../specs/load.ts'
+import { provideExterns } from '../spec-loader/externs/machines.ts'
+import { provideServices } from '../spec-loader/externs/services.ts'
+import { machinesOf } from '../spec-loader/load.ts'
 
 /** For each module that has run, a `1` for each of its counters that is positive, and a `0` for the others. */
 export type Hits = Readonly<Record<string, string>>

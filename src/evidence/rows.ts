@@ -1,6 +1,6 @@
 import type { Condition } from '../emit/probes.ts'
 import type { TMachine, TModel, TProperty } from '../lang/typed.ts'
-import type { Source } from '../specs/load.ts'
+import type { Source } from '../spec-loader/load.ts'
 import type { Baseline, Observed } from './baseline.ts'
 import { isHit } from './instrumented.ts'
 import type { Draw } from './ledger.ts'

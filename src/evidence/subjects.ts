@@ -2,7 +2,7 @@ import { type Condition, probesOf } from '../emit/probes.ts'
 import { functionsOf } from '../lang/interpret/walk.ts'
 import { isLibrary } from '../lang/library.ts'
 import type { TFn, TMachine, TModel, TModule, TProgram } from '../lang/typed.ts'
-import { machinesOf } from '../specs/load.ts'
+import { machinesOf } from '../spec-loader/load.ts'
 
 /** What is measured as one: a machine with the functions that it calls, or the machines and functions of a folder. */
 export interface Subject {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { libraryFiles } from '../emit/library.ts'
 import { emitModule } from '../emit/module.ts'
-import { closure, modelsOf } from '../specs/load.ts'
+import { closure, modelsOf } from '../spec-loader/load.ts'
 import { parseAliases, shippedAliases } from './aliases.ts'
 import { check, type SpecFile } from './check.ts'
 import type { TModule, TProgram } from './typed.ts'

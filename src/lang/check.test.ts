@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { closure, readSources } from '../specs/load.ts'
+import { closure, readSources } from '../spec-loader/load.ts'
 import { usually } from '../testing/random.ts'
 import { check } from './check.ts'
 import { lex } from './lexer.ts'

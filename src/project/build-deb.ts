@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { packageRoot } from '../specs/project.ts'
+import { packageRoot } from '../spec-loader/project.ts'
 import { buildDeb } from './deb.ts'
 
 // `npm run deb`.

@@ -13,7 +13,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { packageRoot } from '../specs/project.ts'
+import { packageRoot } from '../spec-loader/project.ts'
 import { manifest, packed } from './pack.ts'
 
 const home = 'usr/lib/muster-ha'

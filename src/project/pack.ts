@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { packageRoot } from '../specs/project.ts'
+import { packageRoot } from '../spec-loader/project.ts'
 
 interface Manifest {
   readonly name: string

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../specs/project.ts'
+import { packageRoot } from '../spec-loader/project.ts'
 import { manifest } from './pack.ts'
 
 /** This suffix keeps npm, git and the compiler from treating the template's files as Muster's own. */

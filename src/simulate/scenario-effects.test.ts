@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { check } from '../lang/check.ts'
-import { linkMachines } from '../specs/load.ts'
+import { linkMachines } from '../spec-loader/load.ts'
 import { runScenario } from './scenario.ts'
 
 const checked = (acts, more = '') => {

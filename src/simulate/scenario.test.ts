@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { shipped } from '../runtime/testing/specs.ts'
-import { closure, linkMachines, loadSources, readSources, shippedFolder } from '../specs/load.ts'
+import { closure, linkMachines, loadSources, readSources, shippedFolder } from '../spec-loader/load.ts'
 import { thorough } from '../testing/random.ts'
 import { runScenario } from './scenario.ts'
 

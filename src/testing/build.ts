@@ -12,7 +12,7 @@ export default function build(): void {
   run('node_modules/.bin/nearleyc', 'src/lang/grammar.ne', '-o', 'src/lang/grammar.gen.ts')
   run('node_modules/.bin/tsc', '-p', 'tsconfig.json', '--noCheck', ...(mapped ? ['--inlineSourceMap'] : []))
   run(process.execPath, 'dist/src/testing/prune-dist.js')
-  run(process.execPath, 'dist/src/specs/keep-trees.js')
+  run(process.execPath, 'dist/src/spec-loader/keep-trees.js')
   if (!mapped) run(process.execPath, 'dist/src/cli/bundle/build.js')
 }
 

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 
 /** A compiled file, such as `src/cli/main.js`, for tests that need real processes. */
 export function built(name: string): string {

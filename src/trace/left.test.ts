@@ -4,7 +4,7 @@ import type { Stack } from '../core/stack.ts'
 import { rec, setOf } from '../core/value.ts'
 import { createHost } from '../runtime/host/host.ts'
 import { simClock } from '../simulate/sim-clock.ts'
-import { linkMachines, loadSpecs } from '../specs/load.ts'
+import { linkMachines, loadSpecs } from '../spec-loader/load.ts'
 import { decodeInput } from './events.ts'
 import type { Event, Header } from './format.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { type BoothConf, readBoothConf } from '../../../src/formats/booth/booth-conf.ts'
 import { encodeDatagram } from '../../../src/runtime/tickets/wire.ts'
-import { generatedMachines } from '../../../src/specs/load.ts'
+import { generatedMachines } from '../../../src/spec-loader/load.ts'
 import { reportCapture } from '../captures/report.ts'
 import { boothIn, checkTickets } from './judge.ts'
 

@@ -12,7 +12,7 @@ import {
 } from '../../../src/core/machine.ts'
 import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
 import type { TProgram } from '../../../src/lang/typed.ts'
-import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
+import { linkMachines, machinesOf } from '../../../src/spec-loader/load.ts'
 import { type Laws, lawsOneByOne, noteBroken, sayBroken, stepper } from '../broken-laws.ts'
 import { describeEndpoints, describeEvent, sender, subjectOf } from './describe.ts'
 import type { KnetTimeline } from './knet/timeline.ts'

@@ -1,7 +1,7 @@
 import { type AnyMachine, Breach } from '../../../src/core/machine.ts'
 import type { Stack } from '../../../src/core/stack.ts'
 import type { TModel, TProgram } from '../../../src/lang/typed.ts'
-import { linkMachines, machinesOf } from '../../../src/specs/load.ts'
+import { linkMachines, machinesOf } from '../../../src/spec-loader/load.ts'
 import { lawsOneByOne, stepper } from '../broken-laws.ts'
 import { checkHistory } from './history/check.ts'
 import type { History } from './history/history.ts'

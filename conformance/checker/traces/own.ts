@@ -3,7 +3,7 @@ import path from 'node:path'
 import { machines as generated } from '../../../gen/index.ts'
 import { aliased } from '../../../src/lang/aliases.ts'
 import { isForModels } from '../../../src/lang/library.ts'
-import { shippedFolder } from '../../../src/specs/load.ts'
+import { shippedFolder } from '../../../src/spec-loader/load.ts'
 
 /** Whether a stack contains a user's own machine, that is, one that Muster's daemons do not run. */
 export function hasUserMachine(machines: readonly { readonly name: string; readonly module: string }[]): boolean {

@@ -1,4 +1,4 @@
-import { earlierSpecs } from '../../../src/specs/earlier.ts'
+import { earlierSpecs } from '../../../src/spec-loader/earlier.ts'
 import type { Header } from '../../../src/trace/format.ts'
 import { conform, type Selection } from './conform.ts'
 import { releaseOf } from './headers.ts'

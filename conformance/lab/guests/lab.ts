@@ -3,7 +3,7 @@ import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 
 import path from 'node:path'
 import { until } from '../../../src/launch/until.ts'
 import { buildDeb } from '../../../src/project/deb.ts'
-import { packageRoot } from '../../../src/specs/project.ts'
+import { packageRoot } from '../../../src/spec-loader/project.ts'
 import { command, type Exit } from '../command.ts'
 import { missingForNamespaces } from '../namespaces.ts'
 

@@ -1,7 +1,7 @@
 import { copyFileSync } from 'node:fs'
 import path from 'node:path'
 import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { type Configuration, group, monitor, witness } from '../services/cib.ts'
 import type { Cluster } from '../services/cluster.ts'

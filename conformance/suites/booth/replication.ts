@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { ask } from '../../../src/runtime/control/control.ts'
 import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { addressOf } from '../../lab/bridge.ts'
 import type { Exit } from '../../lab/command.ts'
 import type { Host } from '../../lab/hosts/host.ts'

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Datagram } from '../../../src/formats/pcap.ts'
-import { loadSpecs } from '../../../src/specs/load.ts'
+import { loadSpecs } from '../../../src/spec-loader/load.ts'
 import { type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
 import { checkCaptureFile, readRing } from '../../checker/captures/judge-file.ts'
 import type { KnetTimeline } from '../../checker/captures/knet/timeline.ts'

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import path from 'node:path'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 
 /** Compiles a C client of this folder into `folder`, and returns its path. */
 export function compiled(name: string, library: string, folder: string): string {

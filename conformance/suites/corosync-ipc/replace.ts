@@ -1,6 +1,6 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { nginxPid, prints, undisturbed } from '../installed/expectations.ts'

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
-import { loadSpecs } from '../../../src/specs/load.ts'
+import { loadSpecs } from '../../../src/spec-loader/load.ts'
 import { wireLawsOf } from '../../checker/captures/judge.ts'
 import { type CaptureExplanation, explainCapture } from '../../checker/explain/explain.ts'
 import { totals } from '../../checker/explain/report.ts'

@@ -1,5 +1,5 @@
 import { buildDeb } from '../../../src/project/deb.ts'
-import { packageVersion } from '../../../src/specs/project.ts'
+import { packageVersion } from '../../../src/spec-loader/project.ts'
 import type { Guests } from '../../lab/guests/lab.ts'
 import { address, cib, configure, corosyncConf, expectFenced, installDropIn, power, type Scenario } from './scenario.ts'
 

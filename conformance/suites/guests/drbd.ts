@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { packageRoot } from '../../../src/specs/project.ts'
+import { packageRoot } from '../../../src/spec-loader/project.ts'
 import type { Guests } from '../../lab/guests/lab.ts'
 import { blocksOf } from '../installed/page.ts'
 import {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { addressOf } from '../../lab/bridge.ts'
 import { setOptions } from '../../lab/hosts/installed.ts'
 import { firstCib } from '../../lab/hosts/stack.ts'

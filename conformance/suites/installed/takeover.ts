@@ -1,4 +1,4 @@
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { installPackage } from '../../lab/hosts/installed.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'

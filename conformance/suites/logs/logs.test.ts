@@ -11,7 +11,7 @@ import { random } from '../../../src/core/random.ts'
 import type { LogText } from '../../../src/diagnose/lines.ts'
 import { survey } from '../../../src/diagnose/survey.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { loadSpecs, packageRoot } from '../../../src/specs/load.ts'
+import { loadSpecs, packageRoot } from '../../../src/spec-loader/load.ts'
 import { printed } from '../../../src/testing/printed.ts'
 import { judgeLogs, logLawsOf } from '../../checker/logs/judge.ts'
 import {

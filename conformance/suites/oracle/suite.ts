@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { obstacleToRelease } from '../../lab/hosts/release.ts'
 import { cannotRun, inLabs, obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'

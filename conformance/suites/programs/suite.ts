@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { mainProgram } from '../../../src/runtime/resources/agents/shipped.ts'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { launch } from './processes.ts'
 

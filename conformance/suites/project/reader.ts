@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { text as textOf } from 'node:stream/consumers'
-import { packageRoot } from '../../../src/specs/project.ts'
+import { packageRoot } from '../../../src/spec-loader/project.ts'
 
 /** In milliseconds. Only a hung command takes this long. */
 const timeoutMs = 300_000

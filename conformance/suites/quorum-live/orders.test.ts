@@ -3,7 +3,7 @@ import type { Named } from '../../../src/core/machine.ts'
 import { initialState, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { rec, setOf } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
+import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import { outcomesOf, type RingMember } from './orders.ts'
 

@@ -1,5 +1,5 @@
 import { random } from '../../../src/core/random.ts'
-import { corosyncStack } from '../../../src/specs/stacks.ts'
+import { corosyncStack } from '../../../src/spec-loader/stacks.ts'
 import { missingForRing } from '../../lab/namespaces.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { agrees, type Comparison, compare } from './compare.ts'

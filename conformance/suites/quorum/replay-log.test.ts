@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
+import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
 import { playLogs } from './play.ts'
 import { readLog } from './read-log.ts'
 

@@ -1,7 +1,7 @@
 import type { Input, Named, NodeId } from '../../../src/core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { key, type Rec, rec, setOf } from '../../../src/core/value.ts'
-import { nodeInfoFlags } from '../../../src/specs/externs/services.ts'
+import { nodeInfoFlags } from '../../../src/spec-loader/externs/services.ts'
 import { counted, observeQuorum } from './info.ts'
 import type { LogEntry, LoggedInfo } from './read-log.ts'
 import { differences, type LoggedLook, type Mismatch, type VoteChange } from './scenario.ts'

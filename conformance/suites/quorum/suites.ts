@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import type { AnyMachine } from '../../../src/core/machine.ts'
-import { linkMachines, loadSpecs } from '../../../src/specs/load.ts'
+import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { type Played, play, playLogs } from './play.ts'
 import { readLogs, readReal } from './read-real.ts'

@@ -4,7 +4,7 @@ import type { CaptureFault, Datagram } from '../../../src/formats/pcap.ts'
 import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 import type { CommitToken, Mcast } from '../../../src/formats/totem/packet.ts'
 import { decodePayload, latin1 } from '../../../src/formats/totem/payload.ts'
-import { decodeServices } from '../../../src/specs/externs/services.ts'
+import { decodeServices } from '../../../src/spec-loader/externs/services.ts'
 import { type Fragments, noFragments, reassemble } from '../wire/reassemble.ts'
 
 /** A ring in a capture: how it formed, and its synchronisation and votequorum messages. */

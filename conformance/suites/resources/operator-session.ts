@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { type Name, names } from './nodes.ts'
 import { journalOf, stateFile } from './operator-cib.ts'
 

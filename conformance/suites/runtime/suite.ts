@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { spec } from '../../../src/runtime/model/testing/examples.ts'
 import { freeAddresses } from '../../../src/runtime/model/testing/ports.ts'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import type { SuiteResult } from '../suite.ts'
 import { Folder } from './folder.ts'
 

@@ -5,7 +5,7 @@ import { controlPath } from '../../../src/runtime/control/control.ts'
 import { withKey } from '../../../src/runtime/satellites/listing.ts'
 import { type SatelliteLive, satelliteConfig, startSatellite } from '../../../src/runtime/satellites/satellite-live.ts'
 import { satellitesIn } from '../../../src/runtime/satellites/satellites-file.ts'
-import { parentMachine, satelliteStack } from '../../../src/specs/stacks.ts'
+import { parentMachine, satelliteStack } from '../../../src/spec-loader/stacks.ts'
 import { type Listener, listen } from './listener.ts'
 
 /** Many satellites in one process, each with its own sockets, state folder and client. All answers are JSON. */

@@ -3,7 +3,7 @@ import { isStale } from '../../../src/lang/mutate.ts'
 import type { TMutant } from '../../../src/lang/typed.ts'
 import type { Spec } from '../../../src/simulate/cluster/daemons.ts'
 import { mutatedSpec } from '../../../src/simulate/cluster/spec.ts'
-import { readSources, shippedFolder } from '../../../src/specs/load.ts'
+import { readSources, shippedFolder } from '../../../src/spec-loader/load.ts'
 
 /** Specs with several mutants at once. */
 export interface FaultyProgram {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { Clients } from '../agents/clients.ts'

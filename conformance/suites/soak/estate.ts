@@ -1,4 +1,4 @@
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { addressOf } from '../../lab/bridge.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { corosyncConf, Lab } from '../../lab/hosts/lab.ts'

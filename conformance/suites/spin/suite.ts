@@ -1,5 +1,5 @@
-import { exploreModel } from '../../../src/search/explore-models.ts'
-import { linkMachines, loadSpecs, modelsOf } from '../../../src/specs/load.ts'
+import { exploreModel } from '../../../src/explore-runner/explore-models.ts'
+import { linkMachines, loadSpecs, modelsOf } from '../../../src/spec-loader/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { raft, twoPhase } from './promela.ts'
 import { missingForSpin, verifier } from './spin.ts'

@@ -2,9 +2,9 @@ import type { AnyMachine } from '../../../src/core/machine.ts'
 import { tlaOf } from '../../../src/emit/tla/of-model.ts'
 import { type TlaModule, tlcConfig } from '../../../src/emit/tla/tla.ts'
 import type { Report } from '../../../src/explore/results/report.ts'
+import { exploreModel } from '../../../src/explore-runner/explore-models.ts'
 import { losesWithinQueues } from '../../../src/lang/reads-state.ts'
 import type { TModel, TProgram, TProperty } from '../../../src/lang/typed.ts'
-import { exploreModel } from '../../../src/search/explore-models.ts'
 import { type TlcRun, timeoutSeconds, tlc } from './tlc.ts'
 
 /** The result of checking one model with Muster and TLC; `lines` are the differences. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { exploreModel } from '../../../src/search/explore-models.ts'
-import { linkMachines, loadModels, modelsOf, packageRoot } from '../../../src/specs/load.ts'
+import { exploreModel } from '../../../src/explore-runner/explore-models.ts'
+import { linkMachines, loadModels, modelsOf, packageRoot } from '../../../src/spec-loader/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { missingForTlc, tlc } from './tlc.ts'
 

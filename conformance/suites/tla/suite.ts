@@ -8,7 +8,7 @@ import {
   modelsOf,
   packageRoot,
   readSources,
-} from '../../../src/specs/load.ts'
+} from '../../../src/spec-loader/load.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { compareModel } from './compare.ts'
 import { checkSteps, translatable } from './steps.ts'

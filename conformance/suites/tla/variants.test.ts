@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { loadSpecs } from '../../../src/specs/load.ts'
+import { loadSpecs } from '../../../src/spec-loader/load.ts'
 import { variants } from './variants.ts'
 import { smallWorlds } from './worlds.ts'
 

@@ -1,4 +1,4 @@
-import type { Source } from '../../../src/specs/load.ts'
+import type { Source } from '../../../src/spec-loader/load.ts'
 
 /** Models small enough for TLC: the shipped ones within tighter bounds, and worlds that no shipped model has. */
 export const variants: Source = {

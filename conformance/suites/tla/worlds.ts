@@ -1,4 +1,4 @@
-import type { Source } from '../../../src/specs/load.ts'
+import type { Source } from '../../../src/spec-loader/load.ts'
 
 /** Worlds by name. Each is combined with every property. */
 const worlds = {

@@ -7,7 +7,12 @@ import { List, mapOf, rec, setOf } from '../../../src/core/value.ts'
 import type { MachineConfig } from '../../../src/runtime/control/configure.ts'
 import { clusterOf } from '../../../src/runtime/resources/cluster.ts'
 import type { Sim } from '../../../src/simulate/sim.ts'
-import { controllerMachines, corosyncMachines, parentMachines, satelliteMachines } from '../../../src/specs/stacks.ts'
+import {
+  controllerMachines,
+  corosyncMachines,
+  parentMachines,
+  satelliteMachines,
+} from '../../../src/spec-loader/stacks.ts'
 
 /** The stacks of the nodes in a simulated run, and their environment. */
 export interface Setup {

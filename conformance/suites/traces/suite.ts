@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import type { TProgram } from '../../../src/lang/typed.ts'
-import { linkMachines, loadSpecs, packageRoot } from '../../../src/specs/load.ts'
+import { linkMachines, loadSpecs, packageRoot } from '../../../src/spec-loader/load.ts'
 import { conform } from '../../checker/traces/conform.ts'
 import type { Judgement } from '../../checker/traces/judgement.ts'
 import { lawsOf } from '../../checker/traces/laws.ts'

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import type { Check, Page } from './browser.ts'
 
 const markup = '<b id="hostile">x</b><script>window.hostile=1</script>'

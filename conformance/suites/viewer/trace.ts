@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../../../src/specs/load.ts'
+import { packageRoot } from '../../../src/spec-loader/load.ts'
 import type { Check, Page } from './browser.ts'
 
 /** Runs `muster show` on a trace in which node 3 has replaced its own file when it restarted. Returns the page's path. */

@@ -1,5 +1,5 @@
+import { ink as terminal } from '../../explore-runner/explore-models.ts'
 import { type Colours, count, wrapped } from '../../report/check-text.ts'
-import { ink as terminal } from '../../search/explore-models.ts'
 import { assumptionText, guessedRoles } from './assumptions.ts'
 import type { CibCheck, Explored } from './check.ts'
 import { type CibFinding, namesWithVerb, some } from './finding.ts'

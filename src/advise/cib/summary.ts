@@ -1,6 +1,6 @@
 import path from 'node:path'
+import { relative } from '../../explore-runner/reports.ts'
 import type { Checked } from '../../report/junit.ts'
-import { relative } from '../../search/reports.ts'
 import type { CibCheck } from './check.ts'
 import { properties } from './finding.ts'
 

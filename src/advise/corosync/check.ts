@@ -12,11 +12,11 @@
  * - The arbiter is the model's node for the server of a quorum device.
  */
 
+import type { CheckLimits } from '../../explore-runner/explore-models.ts'
 import { readAnyCorosyncConf } from '../../formats/any-corosync-conf.ts'
 import { bySeverity } from '../../report/severity.ts'
 import { ignoredOptions } from '../../runtime/control/configure.ts'
-import type { CheckLimits } from '../../search/explore-models.ts'
-import { print } from '../../specs/problems.ts'
+import { print } from '../../spec-loader/problems.ts'
 import { readAccepted, withAccepted } from './accepted.ts'
 import { differences } from './differ.ts'
 import { loadCorosyncConf } from './file.ts'

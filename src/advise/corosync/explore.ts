@@ -1,5 +1,5 @@
 import { NotSymmetric } from '../../explore/orbits/payloads.ts'
-import { interrupted } from '../../search/drive.ts'
+import { interrupted } from '../../explore-runner/drive.ts'
 import type { ConfFinding, Explored } from './finding.ts'
 import { maxNodesAnyOrder, maxNodesLate, type Voters } from './model.ts'
 import { type ConfProof, proofOf } from './proof.ts'

@@ -1,8 +1,8 @@
 import path from 'node:path'
 import type { AnyMachine, NodeId } from '../../core/machine.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
-import { linkMachines, loadUsed, modelsOf, packageRoot } from '../../specs/load.ts'
-import { print } from '../../specs/problems.ts'
+import { linkMachines, loadUsed, modelsOf, packageRoot } from '../../spec-loader/load.ts'
+import { print } from '../../spec-loader/problems.ts'
 import { type Bounds, confModels, type Voters } from './model.ts'
 
 /** The models of a configuration, ready to be closed. */

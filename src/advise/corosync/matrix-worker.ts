@@ -1,4 +1,4 @@
-import { serve } from '../../search/process-pool.ts'
+import { serve } from '../../explore-runner/process-pool.ts'
 import { runJob } from './table-jobs.ts'
 
 // The entry point of a worker process of `sideBySide`.

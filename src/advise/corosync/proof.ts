@@ -1,8 +1,8 @@
 import { close } from '../../explore/model/close.ts'
 import { proveInvariants } from '../../explore/modular/proof.ts'
 import { symmetryOf } from '../../explore/orbits/symmetry.ts'
-import { drive, interruptible, stopCondition } from '../../search/drive.ts'
-import type { Watch } from '../../search/watch.ts'
+import { drive, interruptible, stopCondition } from '../../explore-runner/drive.ts'
+import type { Watch } from '../../explore-runner/watch.ts'
 import { linkedConf } from './linked.ts'
 import type { Voters } from './model.ts'
 

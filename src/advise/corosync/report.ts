@@ -1,5 +1,5 @@
+import { ink as terminal } from '../../explore-runner/explore-models.ts'
 import { type Colours, count, listed, wrapped } from '../../report/check-text.ts'
-import { ink as terminal } from '../../search/explore-models.ts'
 import { type ConfCheck, type ConfFinding, faultsText, type SampleResult, statusText } from './finding.ts'
 import type { OfferedFix } from './fix.ts'
 import type { Recommended } from './recommend.ts'

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Diagnostic } from '../../core/diagnostic.ts'
+import { type ReportRequest, relative } from '../../explore-runner/reports.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { type Checked, junit } from '../../report/junit.ts'
 import { sarif } from '../../report/sarif.ts'
-import { type ReportRequest, relative } from '../../search/reports.ts'
-import { packageRoot } from '../../specs/load.ts'
+import { packageRoot } from '../../spec-loader/load.ts'
 import { type ConfCheck, statusText } from './finding.ts'
 import type { ListedProperty } from './search.ts'
 

@@ -6,7 +6,7 @@ import { rec } from '../../core/value.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { configureNode, machineConfigs, type Promises } from '../../runtime/control/configure.ts'
 import { createSim, type Sim } from '../../simulate/sim.ts'
-import { generatedMachines } from '../../specs/load.ts'
+import { generatedMachines } from '../../spec-loader/load.ts'
 
 /** The failures that a cluster survives with quorum. They are found by simulating the spec, not by a formula. */
 export interface Survival {

@@ -12,7 +12,7 @@ import type { ResourcesStatus } from '../../runtime/resources/status.ts'
 import { withKey } from '../../runtime/satellites/listing.ts'
 import { type SatelliteLive, satelliteConfig, startSatellite } from '../../runtime/satellites/satellite-live.ts'
 import { satellitesIn } from '../../runtime/satellites/satellites-file.ts'
-import { parentMachine, remoteStack } from '../../specs/stacks.ts'
+import { parentMachine, remoteStack } from '../../spec-loader/stacks.ts'
 import { type Line, parents } from './rig.ts'
 
 type Calls = Record<string, number>

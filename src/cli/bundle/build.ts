@@ -9,7 +9,7 @@ import { isBuiltin } from 'node:module'
 import path from 'node:path'
 import v8 from 'node:v8'
 import { type Plugin, rolldown } from 'rolldown'
-import { packageRoot } from '../../specs/project.ts'
+import { packageRoot } from '../../spec-loader/project.ts'
 import { bundleFile, cacheFile, loadBundle } from './load.ts'
 
 const entry = path.join(import.meta.dirname, '..', 'only-check.js')

@@ -4,6 +4,19 @@ import { shellWord } from '../../core/shell.ts'
 import { close } from '../../explore/model/close.ts'
 import { replay } from '../../explore/results/path.ts'
 import { Space } from '../../explore/world/space.ts'
+import { type Resumed, readCheckpoint } from '../../explore-runner/checkpoint-file.ts'
+import type { Explorable } from '../../explore-runner/earlier-checkpoint.ts'
+import {
+  type CheckLimits,
+  clearProgress,
+  exploreModel,
+  ink,
+  type ModelResult,
+} from '../../explore-runner/explore-models.ts'
+import type { Leader } from '../../explore-runner/mpi/leader.ts'
+import { onRanks } from '../../explore-runner/mpi/on-ranks.ts'
+import { announce } from '../../explore-runner/plan.ts'
+import { drawings, parseReportRequest, summaries, writeReports } from '../../explore-runner/reports.ts'
 import { isArchive, isFolder } from '../../formats/input/archive.ts'
 import {
   forConform,
@@ -19,13 +32,6 @@ import type { TModel } from '../../lang/typed.ts'
 import { checkJson } from '../../report/check-json.ts'
 import { checkText } from '../../report/check-text.ts'
 import { scenariosJson, scenariosText } from '../../report/scenarios.ts'
-import { type Resumed, readCheckpoint } from '../../search/checkpoint-file.ts'
-import type { Explorable } from '../../search/earlier-checkpoint.ts'
-import { type CheckLimits, clearProgress, exploreModel, ink, type ModelResult } from '../../search/explore-models.ts'
-import type { Leader } from '../../search/mpi/leader.ts'
-import { onRanks } from '../../search/mpi/on-ranks.ts'
-import { announce } from '../../search/plan.ts'
-import { drawings, parseReportRequest, summaries, writeReports } from '../../search/reports.ts'
 import {
   declaresModel,
   linkMachines,
@@ -35,8 +41,8 @@ import {
   type Source,
   type Specs,
   specFolder,
-} from '../../specs/load.ts'
-import { printProblems } from '../../specs/problems.ts'
+} from '../../spec-loader/load.ts'
+import { printProblems } from '../../spec-loader/problems.ts'
 import { refuse } from '../shared/refuse.ts'
 import { codeOfWorst, exitCodes, misuse } from '../shared/verdict-code.ts'
 import { playScenarios } from './play-scenarios.ts'
@@ -83,7 +89,7 @@ export function run(targets: readonly string[], options: CheckOptions): Promise<
   const tasks = async () => [
     options.matrix
       ? (await import('../../advise/corosync/table-jobs.ts')).tableTask
-      : (await import('../../search/mpi/search-task.ts')).searchTask,
+      : (await import('../../explore-runner/mpi/search-task.ts')).searchTask,
   ]
   return onRanks(tasks, async leader => {
     const code = await check(targets, options, leader)
@@ -263,7 +269,7 @@ async function checkModels(
 }
 
 async function resumedSpecs({ checkpoint }: Resumed, current: Explorable): Promise<Explorable> {
-  const earlier = await (await import('../../search/earlier-checkpoint.ts')).earlierModel(checkpoint, current)
+  const earlier = await (await import('../../explore-runner/earlier-checkpoint.ts')).earlierModel(checkpoint, current)
   if (earlier)
     process.stderr.write(`muster: an earlier release wrote the checkpoint: resuming with ${earlier.models[0]?.file}\n`)
   return earlier ?? current
@@ -275,7 +281,7 @@ async function explorerOf(
   resumed: Resumed | undefined,
 ): Promise<(model: TModel, limits: CheckLimits) => Promise<ModelResult>> {
   if (leader || (resumed && 'parts' in resumed))
-    return (await import('../../search/mpi/spread-models.ts')).spreadExplorer(leader, explorable, resumed)
+    return (await import('../../explore-runner/mpi/spread-models.ts')).spreadExplorer(leader, explorable, resumed)
   const { program, machineOf } = explorable
   return (model, limits) => exploreModel(model, program, machineOf, { ...limits, ...(resumed && { resumed }) })
 }

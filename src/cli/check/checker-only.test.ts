@@ -4,7 +4,7 @@ import { whyNotChecked, whyNotRun } from '../../explore/model/checker-only.ts'
 import { close } from '../../explore/model/close.ts'
 import { check } from '../../lang/check.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
-import { linkMachines, modelsOf } from '../../specs/load.ts'
+import { linkMachines, modelsOf } from '../../spec-loader/load.ts'
 import { playScenarios } from './play-scenarios.ts'
 
 async function outside({ head = '', world = '', part = '', act = 'settle' }) {

@@ -4,10 +4,10 @@ import { type Recommended, recommended } from '../../advise/corosync/recommend.t
 import { confJson, confText, fixText, recommendedText } from '../../advise/corosync/report.ts'
 import { type CheckedConf, confSummary } from '../../advise/corosync/summary.ts'
 import { type Survival, survivalOf } from '../../advise/corosync/survival.ts'
+import { clearProgress } from '../../explore-runner/explore-models.ts'
+import { parseReportRequest, type ReportRequest, summaries, writeOutput } from '../../explore-runner/reports.ts'
+import { type Watch, watching } from '../../explore-runner/watch.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
-import { clearProgress } from '../../search/explore-models.ts'
-import { parseReportRequest, type ReportRequest, summaries, writeOutput } from '../../search/reports.ts'
-import { type Watch, watching } from '../../search/watch.ts'
 import { codeOfWorst, misuse } from '../shared/verdict-code.ts'
 
 export interface CheckConfOptions extends AdviceOptions {

@@ -2,10 +2,10 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { functionCoverage } from '../../evidence/function-coverage.ts'
 import type { Instrumented } from '../../evidence/instrumented.ts'
+import type { ModelResult } from '../../explore-runner/explore-models.ts'
 import type { TModel } from '../../lang/typed.ts'
 import { annotated, coverageOf, coverageText, missing } from '../../report/coverage.ts'
-import type { ModelResult } from '../../search/explore-models.ts'
-import type { Source } from '../../specs/load.ts'
+import type { Source } from '../../spec-loader/load.ts'
 
 /** Prints the combined coverage of all models, and returns the number of uncovered items outside functions. */
 export function showCoverage(

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { exploreModel } from '../../explore-runner/explore-models.ts'
 import { isStale } from '../../lang/mutate.ts'
-import { exploreModel } from '../../search/explore-models.ts'
-import { closure, linkMachines, loadSpecs, modelsOf } from '../../specs/load.ts'
+import { closure, linkMachines, loadSpecs, modelsOf } from '../../spec-loader/load.ts'
 import { nightly, thorough } from '../../testing/random.ts'
 import { violatedBy } from '../mutate/named-mutants.ts'
 

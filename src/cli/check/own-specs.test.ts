@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { Ajv } from 'ajv'
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest'
-import { folderWith, runCapturingOutput as printed } from '../../specs/testing/folder.ts'
+import { folderWith, runCapturingOutput as printed } from '../../spec-loader/testing/folder.ts'
 import { type CheckOptions, run } from './check.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-own-'))

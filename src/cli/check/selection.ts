@@ -3,8 +3,8 @@ import path from 'node:path'
 import { statsOf } from '../../formats/input/files.ts'
 import { isLibrary } from '../../lang/library.ts'
 import type { TModel, TScenario } from '../../lang/typed.ts'
-import { modelsOf, packageRoot, readSources, type Source, type Specs } from '../../specs/load.ts'
-import { unknownModelMessage } from '../../specs/no-model.ts'
+import { modelsOf, packageRoot, readSources, type Source, type Specs } from '../../spec-loader/load.ts'
+import { unknownModelMessage } from '../../spec-loader/no-model.ts'
 
 /** The models and scenarios that one call of `muster check` runs. */
 interface Selection {

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { answerOf, type NodeProcess, Timeout } from '../../launch/processes.ts'
 import { Refusal } from '../../runtime/control/control.ts'
-import { packageRoot } from '../../specs/load.ts'
+import { packageRoot } from '../../spec-loader/load.ts'
 import { printed } from '../../testing/printed.ts'
 import { run } from './cluster.ts'
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { packageRoot } from '../../specs/load.ts'
+import { packageRoot } from '../../spec-loader/load.ts'
 import { printed } from '../../testing/printed.ts'
 import { type ClusterOptions, run } from './cluster.ts'
 

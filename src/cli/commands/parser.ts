@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { packageVersion } from '../../specs/project.ts'
+import { packageVersion } from '../../spec-loader/project.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 import { type Definition, Program } from './noun.ts'

@@ -1,5 +1,5 @@
 import { Argument, type Command } from 'commander'
-import { packageVersion } from '../../specs/project.ts'
+import { packageVersion } from '../../spec-loader/project.ts'
 import { check } from './check.ts'
 import { cib, tools } from './cib.ts'
 import { agent, constraint, names } from './configure.ts'

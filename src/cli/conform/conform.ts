@@ -8,7 +8,7 @@ import { hasStatus, isPlainTrace, notTrace, type RecordingKind, recordingKind } 
 import { withFiles } from '../../formats/input/files.ts'
 import { seriesIn } from '../../formats/input/series.ts'
 import { isReport } from '../../formats/input/support.ts'
-import { loadSpecs, loadUsed, packageRoot, readSources, shippedFolder } from '../../specs/load.ts'
+import { loadSpecs, loadUsed, packageRoot, readSources, shippedFolder } from '../../spec-loader/load.ts'
 import { parseSegmentName } from '../../trace/segments.ts'
 import { logFileOf } from '../shared/read-logs.ts'
 import { refuse } from '../shared/refuse.ts'

@@ -13,7 +13,7 @@ import { printDiagnostics } from '../../lang/print-diagnostic.ts'
 import type { TProgram } from '../../lang/typed.ts'
 import { SetupError } from '../../runtime/model/errors.ts'
 import { provideExterns } from '../../runtime/model/externs.ts'
-import { daemonStacks, loadDaemonSpecs } from '../../specs/daemons.ts'
+import { daemonStacks, loadDaemonSpecs } from '../../spec-loader/daemons.ts'
 import {
   linkMachines,
   loadModels,
@@ -23,7 +23,7 @@ import {
   projectRoot,
   type Specs,
   shippedFolder,
-} from '../../specs/load.ts'
+} from '../../spec-loader/load.ts'
 import type { Header } from '../../trace/format.ts'
 import { readTrace } from '../../trace/read.ts'
 import { importApp } from '../shared/load-app.ts'

@@ -3,7 +3,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { generatedFiles, isGenerated } from '../../emit/files.ts'
-import { loadSpecs, packageRoot } from '../../specs/load.ts'
+import { loadSpecs, packageRoot } from '../../spec-loader/load.ts'
 import { driftOf, synchronise } from './gen.ts'
 import { run as runTla } from './tla.ts'
 

@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, w
 import path from 'node:path'
 import { generatedFiles, isGenerated } from '../../emit/files.ts'
 import { conventionsOf } from '../../project/tsconfig.ts'
-import { loadPortable, loadSpecs, packageRoot, shippedFolder, specFolder } from '../../specs/load.ts'
-import { printProblems } from '../../specs/problems.ts'
+import { loadPortable, loadSpecs, packageRoot, shippedFolder, specFolder } from '../../spec-loader/load.ts'
+import { printProblems } from '../../spec-loader/problems.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'
 

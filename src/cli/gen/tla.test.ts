@@ -4,7 +4,7 @@ import { unsupportedFeatures } from '../../emit/tla/tla.ts'
 import { ballot } from '../../explore/testing/closed-of.ts'
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
-import { linkMachines, loadSpecs, machinesOf, modelsOf } from '../../specs/load.ts'
+import { linkMachines, loadSpecs, machinesOf, modelsOf } from '../../spec-loader/load.ts'
 import { thorough } from '../../testing/random.ts'
 
 const { program } = await loadSpecs()

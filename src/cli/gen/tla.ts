@@ -2,9 +2,9 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { tlaOf } from '../../emit/tla/of-model.ts'
 import { tlcConfig } from '../../emit/tla/tla.ts'
-import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
-import { unknownModelMessage } from '../../specs/no-model.ts'
-import { printProblems } from '../../specs/problems.ts'
+import { linkMachines, loadModels, modelsOf } from '../../spec-loader/load.ts'
+import { unknownModelMessage } from '../../spec-loader/no-model.ts'
+import { printProblems } from '../../spec-loader/problems.ts'
 
 /**
  * Writes MODEL.tla and MODEL.cfg, for TLC. Exit codes: 0, or 4 if the model is unknown, the specs have errors, or the

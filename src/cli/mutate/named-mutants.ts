@@ -8,8 +8,8 @@ import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TModel, TMutant } from '../../lang/typed.ts'
 import { simulationRun } from '../../simulate/model/runs.ts'
-import { provideExterns } from '../../specs/externs/machines.ts'
-import { machinesOf, modelsOf, type Source } from '../../specs/load.ts'
+import { provideExterns } from '../../spec-loader/externs/machines.ts'
+import { machinesOf, modelsOf, type Source } from '../../spec-loader/load.ts'
 
 /** After this many states the search gives way to seeded random walks. A mutant that they miss too has survived. */
 const maxStates = 2_500_000

@@ -7,7 +7,7 @@ import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TMutant, TProgram } from '../../lang/typed.ts'
 import { simulationRuns } from '../../simulate/model/runs.ts'
-import { closure, loadSpecs, machinesOf, modelsOf } from '../../specs/load.ts'
+import { closure, loadSpecs, machinesOf, modelsOf } from '../../spec-loader/load.ts'
 import { thorough } from '../../testing/random.ts'
 
 /** The two halves of `RepeatedTokensCount`. `Deaths` catches them only together. */

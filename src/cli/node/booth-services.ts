@@ -7,7 +7,7 @@ import { serveClients } from '../../runtime/tickets/clients/server.ts'
 import type { Member } from '../../runtime/tickets/member.ts'
 import { readSettings, type Settings } from '../../runtime/tickets/replication/settings.ts'
 import { viewOf } from '../../runtime/tickets/view.ts'
-import { generatedMachines } from '../../specs/load.ts'
+import { generatedMachines } from '../../spec-loader/load.ts'
 import type { NodeOptions } from './options.ts'
 
 interface BoothServiceOptions {

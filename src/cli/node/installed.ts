@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { shellWord } from '../../core/shell.ts'
 import { systemFolders } from '../../runtime/control/state-folder.ts'
-import { packageRoot } from '../../specs/project.ts'
+import { packageRoot } from '../../spec-loader/project.ts'
 import type { NodeOptions } from './options.ts'
 
 const firstCib = '/etc/muster/cib.xml'

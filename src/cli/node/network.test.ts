@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { packageRoot } from '../../specs/project.ts'
+import { packageRoot } from '../../spec-loader/project.ts'
 
 const cli = path.join(packageRoot(), 'dist/src/cli/main.js')
 const canIsolate = spawnSync('unshare', ['--net', 'ip', 'link', 'set', 'lo', 'up']).status === 0

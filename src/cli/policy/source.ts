@@ -46,7 +46,7 @@ async function ofNode(state: string | undefined): Promise<Named> {
 /** Runs cibadmin, which can reach a Pacemaker cluster and honours CIB_file and CIB_shadow. */
 async function ofPacemaker(): Promise<Named> {
   const { spawnSync } = await import('node:child_process')
-  const { print } = await import('../../specs/problems.ts')
+  const { print } = await import('../../spec-loader/problems.ts')
   const name = 'cibadmin --query'
   const { error, status, stdout, stderr } = spawnSync('cibadmin', ['--query'], {
     encoding: 'utf8',

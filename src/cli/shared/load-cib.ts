@@ -12,7 +12,7 @@ import { type Fidelity, xmlTextIn } from '../../formats/input/xml-text.ts'
 import { unpacked } from '../../formats/packed.ts'
 import type { Validation } from '../../runtime/resources/admission.ts'
 import type { Member } from '../../runtime/resources/cluster.ts'
-import { print } from '../../specs/print.ts'
+import { print } from '../../spec-loader/print.ts'
 
 interface Loaded {
   readonly text: string

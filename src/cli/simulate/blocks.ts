@@ -4,12 +4,12 @@ import type { OneSided } from '../../explore/results/coverage.ts'
 import { noLimits } from '../../explore/results/report.ts'
 import { type Simulation, simulating, type Walks } from '../../explore/search/simulate.ts'
 import { sum } from '../../explore/spread/ranks.ts'
+import { drive } from '../../explore-runner/drive.ts'
+import type { Leader } from '../../explore-runner/mpi/leader.ts'
+import type { Task } from '../../explore-runner/mpi/task.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
-import { drive } from '../../search/drive.ts'
-import type { Leader } from '../../search/mpi/leader.ts'
-import type { Task } from '../../search/mpi/task.ts'
 import { type SimulationRuns, simulationRuns } from '../../simulate/model/runs.ts'
-import { linkMachines, loadSources, modelsOf, type Source } from '../../specs/load.ts'
+import { linkMachines, loadSources, modelsOf, type Source } from '../../spec-loader/load.ts'
 
 // Divides random walks and simulation runs among MPI ranks, in blocks of consecutive seeds. The merged result equals that of a single
 // process.

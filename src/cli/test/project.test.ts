@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { templateFiles } from '../../project/template.ts'
-import { folderWith, runCapturingOutput } from '../../specs/testing/folder.ts'
+import { folderWith, runCapturingOutput } from '../../spec-loader/testing/folder.ts'
 import { run } from './project.ts'
 
 const lock = templateFiles('lock', '').get(path.join('spec', 'lock.mu')) as string

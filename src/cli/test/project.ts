@@ -1,5 +1,5 @@
-import { loadSpecs, projectRoot } from '../../specs/load.ts'
-import { printProblems } from '../../specs/problems.ts'
+import { loadSpecs, projectRoot } from '../../spec-loader/load.ts'
+import { printProblems } from '../../spec-loader/problems.ts'
 import type { TraceOptions } from '../conform/traces.ts'
 import { refuse } from '../shared/refuse.ts'
 import { misuse } from '../shared/verdict-code.ts'

@@ -8,7 +8,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { printCorosyncConf } from '../../formats/print-conf.ts'
 import { onLoopback } from '../../launch/cluster.ts'
 import { type NodeProcess, nodeProcess, type ProcessOptions } from '../../launch/processes.ts'
-import { packageRoot } from '../../specs/load.ts'
+import { packageRoot } from '../../spec-loader/load.ts'
 
 /** The daemons of the tour, each in its own process on loopback. */
 export interface Deployment {

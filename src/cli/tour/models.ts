@@ -1,6 +1,6 @@
+import { clearProgress, exploreModel } from '../../explore-runner/explore-models.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
-import { clearProgress, exploreModel } from '../../search/explore-models.ts'
-import { linkMachines, modelsOf } from '../../specs/load.ts'
+import { linkMachines, modelsOf } from '../../spec-loader/load.ts'
 import type { Part } from './part.ts'
 
 /** Small models of each of the five machines, some with a known counterexample. `muster check` has all the others. */

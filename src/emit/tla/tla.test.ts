@@ -4,7 +4,7 @@ import { beginningOf } from '../../explore/world/beginning.ts'
 import { check } from '../../lang/check.ts'
 import { interpretMachine } from '../../lang/interpret/machine.ts'
 import type { TModel, TProgram } from '../../lang/typed.ts'
-import { loadSpecs } from '../../specs/load.ts'
+import { loadSpecs } from '../../spec-loader/load.ts'
 import { thorough } from '../../testing/random.ts'
 import { emitTla, type TlaModule, tlcConfig, unsupportedFeatures } from './tla.ts'
 

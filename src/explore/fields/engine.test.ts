@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { TModel, TProgram } from '../../lang/typed.ts'
-import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
+import { linkMachines, loadModels, modelsOf } from '../../spec-loader/load.ts'
 import { usually } from '../../testing/random.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { linkMachines, loadModels, modelsOf } from '../../specs/load.ts'
+import { linkMachines, loadModels, modelsOf } from '../../spec-loader/load.ts'
 import { thorough, usually } from '../../testing/random.ts'
 import { close } from '../model/close.ts'
 import type { ClosedModel } from '../model/closed.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { key, type Value } from '../../core/value.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../formats/corosync-conf.ts'
-import { corosyncMachines } from '../../specs/stacks.ts'
+import { corosyncMachines } from '../../spec-loader/stacks.ts'
 import { shipped } from '../testing/specs.ts'
 import { configureFromConf, ignoredOptions, machineConfigs } from './configure.ts'
 

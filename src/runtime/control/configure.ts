@@ -5,7 +5,7 @@ import { List, mapOf, rec, setOf, type Value } from '../../core/value.ts'
 import type { CorosyncConf, QuorumConf } from '../../formats/corosync-conf.ts'
 import { groupBytes } from '../../formats/group-name.ts'
 import { latin1 } from '../../formats/totem/payload.ts'
-import { provideServices } from '../../specs/externs/services.ts'
+import { provideServices } from '../../spec-loader/externs/services.ts'
 import { overhead } from '../ring/envelope-bytes.ts'
 import { usableKnet } from '../ring/knet/settings.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { rec } from '../../core/value.ts'
-import { decodeServices } from '../../specs/externs/services.ts'
+import { decodeServices } from '../../spec-loader/externs/services.ts'
 import { cfgService } from './cfg.ts'
 import { realSystem } from './system.ts'
 

@@ -5,7 +5,7 @@ import { createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { packageRoot } from '../../specs/project.ts'
+import { packageRoot } from '../../spec-loader/project.ts'
 import { call } from './call.ts'
 
 /** `next` gives the connection of the next request, which the test answers or not. */

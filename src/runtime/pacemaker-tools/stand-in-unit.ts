@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { packageRoot } from '../../specs/project.ts'
+import { packageRoot } from '../../spec-loader/project.ts'
 import { byRenaming } from './installation.ts'
 
 export const standInUnit = '/etc/systemd/system/pacemaker.service'

@@ -1,6 +1,6 @@
 import type { AnyMachine, Named } from '../../core/machine.ts'
 import type { EnumShape } from '../../core/shape.ts'
-import { pack, unpack } from '../../specs/externs/packed.ts'
+import { pack, unpack } from '../../spec-loader/externs/packed.ts'
 
 /** Encodes and decodes the messages that a machine receives. */
 export interface MessageCodec {

@@ -1,8 +1,8 @@
 import type { AnyMachine } from '../../core/machine.ts'
 import type { Stack } from '../../core/stack.ts'
 import type { TProgram } from '../../lang/typed.ts'
-import { linkMachines, loadSpecs } from '../../specs/load.ts'
-import { corosyncMachines } from '../../specs/stacks.ts'
+import { linkMachines, loadSpecs } from '../../spec-loader/load.ts'
+import { corosyncMachines } from '../../spec-loader/stacks.ts'
 
 interface Shipped {
   readonly program: TProgram

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { rec } from '../../core/value.ts'
-import { generatedMachines } from '../../specs/load.ts'
+import { generatedMachines } from '../../spec-loader/load.ts'
 import { createHost } from '../host/host.ts'
 
 const machine = (await generatedMachines(['TicketWriter'])).get('TicketWriter')

@@ -4,7 +4,7 @@ import { configureNode, type MachineConfig } from '../../runtime/control/configu
 import { type Daemon, type DaemonOptions, startDaemon } from '../../runtime/daemon/daemon.ts'
 import type { System } from '../../runtime/daemon/system.ts'
 import { remoteService } from '../../runtime/resources/remote/service.ts'
-import { remoteMachines, satelliteMachines } from '../../specs/stacks.ts'
+import { remoteMachines, satelliteMachines } from '../../spec-loader/stacks.ts'
 import { agentsOf } from './agents.ts'
 import type { Connections } from './connections.ts'
 import type { Machine, Process, World } from './world.ts'

@@ -3,7 +3,7 @@ import { close } from '../../explore/model/close.ts'
 import { closedOf } from '../../explore/testing/closed-of.ts'
 import { check } from '../../lang/check.ts'
 import { shipped } from '../../runtime/testing/specs.ts'
-import { modelsOf } from '../../specs/load.ts'
+import { modelsOf } from '../../spec-loader/load.ts'
 import { thorough } from '../../testing/random.ts'
 import { simulationRun, simulationRuns } from './runs.ts'
 

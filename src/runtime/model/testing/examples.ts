@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { packageRoot } from '../../../specs/load.ts'
+import { packageRoot } from '../../../spec-loader/load.ts'
 import { loadModel, type Model, type ModelOptions } from '../model.ts'
 
 /** The folder of small example protocols. Each is correct in one model and faulty in others. */

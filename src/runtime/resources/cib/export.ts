@@ -2,7 +2,7 @@ import type { Cluster, Configuration } from '../../../../gen/cluster/messages.ts
 import { element, updating } from '../../../formats/cib/verbatim.ts'
 import { type Element, within } from '../../../formats/cib/xml.ts'
 import { withStandby } from '../../../policy/edits/standby.ts'
-import { patchedSource } from '../../../specs/externs/cib-delta.ts'
+import { patchedSource } from '../../../spec-loader/externs/cib-delta.ts'
 import { nameIn } from '../cluster.ts'
 import { treeOf } from '../configuration.ts'
 import { withNodesOf } from '../node-names.ts'

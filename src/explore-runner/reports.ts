@@ -12,7 +12,7 @@ import { sarif } from '../report/sarif.ts'
 import { shiviz } from '../report/shiviz.ts'
 import type { Story } from '../report/story.ts'
 import { storyOfPath } from '../report/story-of-path.ts'
-import { packageRoot } from '../specs/load.ts'
+import { packageRoot } from '../spec-loader/load.ts'
 import type { ModelResult } from './explore-models.ts'
 
 /** A summary covers a whole check. A drawing shows one counterexample or run. */

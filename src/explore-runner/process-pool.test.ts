@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 /** Writes a worker module whose job function has this body. */
 function workerOf(body: string): URL {
   const file = path.join(folder, `worker-${Buffer.from(body).toString('hex').slice(0, 40)}.mjs`)
-  const from = JSON.stringify(pathToFileURL(built('src/search/process-pool.js')).href)
+  const from = JSON.stringify(pathToFileURL(built('src/explore-runner/process-pool.js')).href)
   writeFileSync(file, `import { serve } from ${from}\nserve(async job => { ${body} })\n`)
   return pathToFileURL(file)
 }

@@ -2,8 +2,8 @@ import type { AnyMachine } from '../core/machine.ts'
 import { close } from '../explore/model/close.ts'
 import { type Checkpoint, hashOf, machinesIn } from '../explore/results/checkpoint.ts'
 import type { TModel, TProgram } from '../lang/typed.ts'
-import { earlierRelease } from '../specs/earlier.ts'
-import { linkMachines, modelsOf, readSources, type Source, shippedFolder } from '../specs/load.ts'
+import { earlierRelease } from '../spec-loader/earlier.ts'
+import { linkMachines, modelsOf, readSources, type Source, shippedFolder } from '../spec-loader/load.ts'
 
 /** Models together with the program and the machines needed to explore them. */
 export interface Explorable {

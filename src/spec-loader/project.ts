@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-/** The folder of package.json. This file runs from src/specs and from dist/src/specs. */
+/** The folder of package.json. This file runs from src/spec-loader and from dist/src/spec-loader. */
 export function packageRoot(): string {
   const here = path.dirname(fileURLToPath(import.meta.url))
   const up = path.resolve(here, '..', '..')

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { close } from '../explore/model/close.ts'
 import { noLimits } from '../explore/results/report.ts'
 import { explore } from '../explore/search/search.ts'
-import { linkMachines, loadModels, modelsOf } from '../specs/load.ts'
+import { linkMachines, loadModels, modelsOf } from '../spec-loader/load.ts'
 import { teamOf } from './team.ts'
 
 async function found(model: string, size: number, least?: number) {
