@@ -191,6 +191,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   Talker: () => import('./totem/models/evs-order.ts').then(one => one.Talker),
   ExtendedSynchrony: () => import('./totem/models/evs-order.ts').then(one => one.ExtendedSynchrony),
   LateTalker: () => import('./totem/models/evs-order.ts').then(one => one.LateTalker),
+  Resender: () => import('./totem/models/evs-recovery.ts').then(one => one.Resender),
   Flooder: () => import('./totem/models/evs-renewal.ts').then(one => one.Flooder),
   RingIds: () => import('./totem/models/evs.ts').then(one => one.RingIds),
   Kept: () => import('./totem/models/evs.ts').then(one => one.Kept),

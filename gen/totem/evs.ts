@@ -133,6 +133,7 @@ import {
  *
  * - Counters never wrap. The members form a new ring before that, on which they begin at 0. To corosync this is an ordinary join.
  * - Commit drops a multicast of the ring being formed, which no member can have sent yet. corosync stores it with the old ring's.
+ * - A node gives up a Recovery that waits for a new message of the ring, where corosync waits until it fails to receive.
  * - Unless `answersStaleJoins` is set, two kinds of join get no answer, because the answers can livelock
  * (src/docs/check/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
  * but predates its ring. For the same reason, a node whose Recovery is interrupted drops accusations that the sender has dropped.
@@ -192,7 +193,7 @@ export interface EvsConfig {
   readonly failToReceive: number
   /** A token with requests on it is not held (`cancel_token_hold_on_retransmit`). */
   readonly cancelHoldOnRetransmit: boolean
-  /** Stale joins are answered too, as in corosync. This can livelock. */
+  /** Stale joins are answered too, and a stalled Recovery goes on, as in corosync. Both can livelock. */
   readonly answersStaleJoins: boolean
   /** Every message is delivered only once every member has it. corosync never does this. */
   readonly safe: boolean
@@ -531,23 +532,23 @@ function react(name: string, phase: EvsPhase): Reaction<EvsWork> {
 
 /**
  * The ring sequence number continues above the stored one, so that a restarted node never mistakes its old ring for its current
- * one. (spec/totem/evs.mu:180)
+ * one. (spec/totem/evs.mu:181)
  */
 function onStart(x: EvsWork): void {
   const { self, state } = x
-  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '181:34') }))
-  state.heardSeq = x.wrote(122, int(state.stored + 1, '182:23'))
+  state.ring = x.wrote(121, Ring$({ rep: self, seq: int(state.stored + 1, '182:34') }))
+  state.heardSeq = x.wrote(122, int(state.stored + 1, '183:23'))
   enterGather(x, 'InterfaceUp')
 }
 
-/** spec/totem/evs.mu:188 */
+/** spec/totem/evs.mu:189 */
 function onToken(x: EvsWork, token: Token): void {
   const { config, self, state } = x
   detectIdle(x, token.seq)
   if (!x.asked(123, same(token.ring, state.ring))) return x.refuse(123) // a token of another ring
   if (!x.asked(124, token.hop > state.myHop)) return x.refuse(124) // a token seen before
   // the token's sequence number is too far ahead
-  if (!x.asked(125, int(token.seq - state.aru, '193:10') < 16384)) return x.refuse(125)
+  if (!x.asked(125, int(token.seq - state.aru, '194:10') < 16384)) return x.refuse(125)
   const exhausted = state.phase === 'Operational' && Math.max(token.seq, token.hop) >= config.renewAt
   if (x.asked(126, exhausted)) {
     renew(x)
@@ -571,7 +572,7 @@ function onToken(x: EvsWork, token: Token): void {
   for (const seq of resent.items) {
     retransmit(x, seq)
   }
-  allowed = int(allowed - size(resent), '212:16')
+  allowed = int(allowed - size(resent), '213:16')
   const others = new List<Missing>(
     t.missing.items.filter(m2 => !(same(m2.ring, state.ring) && has(toSet(resent), m2.seq))),
   )
@@ -582,23 +583,23 @@ function onToken(x: EvsWork, token: Token): void {
   }
   if (x.asked(
     133,
-    int(int(int(state.released + 16384, '218:8') - allowed, '218:8') - config.window, '218:8') < t.seq,
+    int(int(int(state.released + 16384, '219:8') - allowed, '219:8') - config.window, '219:8') < t.seq,
   )) {
     allowed = 0
   }
   const sent = sendNew(x, t.seq, allowed)
-  const total = int(size(resent) + sent, '220:17')
+  const total = int(size(resent) + sent, '221:17')
   t = alter(t, {
-    seq: int(t.seq + sent, '222:12'),
-    fcc: Math.max(int(int(t.fcc + total, '223:16') - state.sentLast, '223:16'), 0),
-    backlog: Math.max(int(int(t.backlog + queued, '224:20') - state.waitedLast, '224:20'), 0),
+    seq: int(t.seq + sent, '223:12'),
+    fcc: Math.max(int(int(t.fcc + total, '224:16') - state.sentLast, '224:16'), 0),
+    backlog: Math.max(int(int(t.backlog + queued, '225:20') - state.waitedLast, '225:20'), 0),
   })
   state.sentLast = x.wrote(134, total)
   state.waitedLast = x.wrote(135, queued)
   if (x.asked(136, state.aru < t.aru || t.aruBy === self || t.aruBy === null)) {
     t = alter(t, { aru: state.aru, aruBy: state.aru === t.seq ? null : self })
   }
-  state.stuck = x.wrote(137, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '231:62') : 0)
+  state.stuck = x.wrote(137, t.aru === before2 && t.aruBy !== null ? int(state.stuck + 1, '232:62') : 0)
   if (x.asked(138, state.stuck > config.failToReceive && t.aruBy === self)) {
     state.gaveUp = x.wrote(139, true)
     state.failed = x.wrote(140, union(state.failed, setOf<NodeId>([self])))
@@ -608,7 +609,7 @@ function onToken(x: EvsWork, token: Token): void {
     enterGather(x, 'FailedToReceive')
   } else {
     state.myHop = x.wrote(142, token.hop)
-    t = alter(t, { hop: int(t.hop + 1, '240:26') })
+    t = alter(t, { hop: int(t.hop + 1, '241:26') })
     if (x.asked(143, state.phase === 'Recovery')) {
       t = countRotation(x, t)
     }
@@ -628,26 +629,26 @@ function onToken(x: EvsWork, token: Token): void {
   }
 }
 
-/** spec/totem/evs.mu:260 */
+/** spec/totem/evs.mu:261 */
 function onRenewRing(x: EvsWork): void {
   const { state } = x
   if (!x.asked(148, state.phase === 'Operational')) return x.refuse(148) // a new ring is forming already
   enterGather(x, 'JoinInOperational')
 }
 
-/** spec/totem/evs.mu:378 */
+/** spec/totem/evs.mu:379 */
 function onHoldToken(x: EvsWork): void {
   sendSaved(x)
 }
 
-/** spec/totem/evs.mu:381 */
+/** spec/totem/evs.mu:382 */
 function onResend(x: EvsWork): void {
   const { config } = x
   sendSaved(x)
   x.arm(resend, config.tokenRetransmit)
 }
 
-/** spec/totem/evs.mu:387 */
+/** spec/totem/evs.mu:388 */
 function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
   if (!x.asked(149, same(theirs, state.ring))) return x.refuse(149) // it belongs to another ring
@@ -658,7 +659,7 @@ function onHoldCancel(x: EvsWork, { ring: theirs }: HoldCancel): void {
   }
 }
 
-/** spec/totem/evs.mu:395 */
+/** spec/totem/evs.mu:396 */
 function onHoldCancelInGather(x: EvsWork, { ring: theirs }: HoldCancel): void {
   const { state } = x
   if (!x.asked(152, same(theirs, state.ring))) return x.refuse(152) // it belongs to another ring
@@ -685,47 +686,53 @@ function onMcastInGather(x: EvsWork, { of: of2 }: Mcast): void {
     state.proc = x.wrote(158, union(state.proc, setOf<NodeId>([of2.from])))
     enterGather(x, 'ForeignInGather')
   } else {
+    // its ring was abandoned, and the store belongs to the old ring
+    if (!x.asked(159, !state.oldSaved)) return x.refuse(159)
     storeMessage(x, of2)
   }
 }
 
 /**
  * In Recovery, messages of the old ring arrive encapsulated in messages of the new ring.
- * (spec/totem/evs/delivery.mu:28)
+ * (spec/totem/evs/delivery.mu:29)
  */
 function onMcastInRecovery(x: EvsWork, { of: of2 }: Mcast): void {
-  const { state } = x
-  if (!x.asked(159, same(of2.ring, state.ring))) return x.refuse(159) // it belongs to another ring
+  const { config, state } = x
+  if (!x.asked(160, same(of2.ring, state.ring))) return x.refuse(160) // it belongs to another ring
+  if (x.asked(161, of2.body.kind !== 'Old' && of2.seq <= state.installSeq && !config.answersStaleJoins)) {
+    restoreOldRing(x)
+    enterGather(x, 'JoinInRecovery')
+  }
   // only messages of old rings are sent during recovery
-  if (!x.asked(160, of2.body.kind === 'Old')) return x.refuse(160)
-  if (x.asked(161, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
+  if (!x.asked(162, of2.body.kind === 'Old')) return x.refuse(162)
+  if (x.asked(163, of2.seq <= 16384 && !has(state.fresh, of2.seq))) {
     const key = of2.seq
-    state.fresh = x.wrote(162, put(state.fresh, key, of2))
-    state.high = x.wrote(163, Math.max(state.high, of2.seq))
+    state.fresh = x.wrote(164, put(state.fresh, key, of2))
+    state.high = x.wrote(165, Math.max(state.high, of2.seq))
   }
   updateAru(x)
 }
 
-/** spec/totem/evs/delivery.mu:61 */
+/** spec/totem/evs/delivery.mu:67 */
 function onSend(x: EvsWork, { body: body2, urgent: first2 }: Send): void {
   const { state } = x
-  if (x.asked(164, first2)) {
-    state.urgent = x.wrote(165, append(state.urgent, body2))
+  if (x.asked(166, first2)) {
+    state.urgent = x.wrote(167, append(state.urgent, body2))
   } else {
-    state.queue = x.wrote(166, append(state.queue, body2))
+    state.queue = x.wrote(168, append(state.queue, body2))
   }
   cancelHold(x)
 }
 
-/** spec/totem/evs/delivery.mu:66 */
+/** spec/totem/evs/delivery.mu:72 */
 function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: first2 }: SendTogether): void {
   const { state } = x
   const pending = first2 ? state.urgent : state.queue
   const next = same(last(pending), before2) ? append(take(pending, size(pending) - 1), both) : append(pending, alone)
-  if (x.asked(167, first2)) {
-    state.urgent = x.wrote(168, next)
+  if (x.asked(169, first2)) {
+    state.urgent = x.wrote(170, next)
   } else {
-    state.queue = x.wrote(169, next)
+    state.queue = x.wrote(171, next)
   }
   cancelHold(x)
 }
@@ -733,15 +740,15 @@ function onSendTogether(x: EvsWork, { before: before2, alone, both, urgent: firs
 /**
  * The services have synchronised on this ring, so the ordinary queue is sent again. It takes over the messages that were queued
  * after this node's last barrier, which would otherwise wait for the next ring.
- * (spec/totem/evs/delivery.mu:76)
+ * (spec/totem/evs/delivery.mu:82)
  */
 function onSyncDone(x: EvsWork, { ring: done2 }: SyncDone): void {
   const { state } = x
-  if (!x.asked(170, same(done2, state.ring))) return x.refuse(170) // the synchronisation belongs to an earlier ring
-  state.waiting = x.wrote(171, false)
-  state.queue = x.wrote(172, concat(state.queue, state.urgent))
-  state.urgent = x.wrote(173, List.of<Body>())
-  if (x.asked(174, size(state.queue) !== 0)) {
+  if (!x.asked(172, same(done2, state.ring))) return x.refuse(172) // the synchronisation belongs to an earlier ring
+  state.waiting = x.wrote(173, false)
+  state.queue = x.wrote(174, concat(state.queue, state.urgent))
+  state.urgent = x.wrote(175, List.of<Body>())
+  if (x.asked(176, size(state.queue) !== 0)) {
     cancelHold(x)
   }
 }
@@ -771,24 +778,24 @@ function onTokenLostInRecovery(x: EvsWork): void {
 /** spec/totem/evs/gather.mu:28 */
 function onMergeCheck(x: EvsWork): void {
   const { config, state } = x
-  if (!x.asked(175, isRep(x))) return x.refuse(175) // only the representative announces the ring
+  if (!x.asked(177, isRep(x))) return x.refuse(177) // only the representative announces the ring
   x.send(MergeDetect$({ kind: 'MergeDetect', ring: state.ring }), config.peers)
 }
 
 /** spec/totem/evs/gather.mu:35 */
 function onMergeDetectInOperational(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(176, !same(theirs, state.ring))) return x.refuse(176) // it announces this node's own ring
-  state.proc = x.wrote(177, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(178, !same(theirs, state.ring))) return x.refuse(178) // it announces this node's own ring
+  state.proc = x.wrote(179, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInOperational')
 }
 
 /** spec/totem/evs/gather.mu:41 */
 function onMergeDetectInGather(x: EvsWork, { ring: theirs }: MergeDetect, peer: NodeId): void {
   const { state } = x
-  if (!x.asked(178, !same(theirs, state.ring))) return x.refuse(178) // it announces this node's own ring
-  if (!x.asked(179, !has(state.proc, peer))) return x.refuse(179) // the sender is already a candidate
-  state.proc = x.wrote(180, union(state.proc, setOf<NodeId>([peer])))
+  if (!x.asked(180, !same(theirs, state.ring))) return x.refuse(180) // it announces this node's own ring
+  if (!x.asked(181, !has(state.proc, peer))) return x.refuse(181) // the sender is already a candidate
+  state.proc = x.wrote(182, union(state.proc, setOf<NodeId>([peer])))
   enterGather(x, 'MergeInGather')
 }
 
@@ -811,12 +818,12 @@ function onJoinInOperational(
   peer: NodeId,
 ): void {
   const { self, state } = x
-  state.heardSeq = x.wrote(181, Math.max(state.heardSeq, ringSeq))
-  if (!x.asked(182, !has(accused, self))) return x.refuse(182) // the join lists this node as failed
+  state.heardSeq = x.wrote(183, Math.max(state.heardSeq, ringSeq))
+  if (!x.asked(184, !has(accused, self))) return x.refuse(184) // the join lists this node as failed
   // the join is older than this node's ring
-  if (!x.asked(183, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(183)
+  if (!x.asked(185, !has(state.members, peer) || ringSeq >= state.ring.seq)) return x.refuse(185)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
-  if (x.asked(184, state.phase === 'Operational')) {
+  if (x.asked(186, state.phase === 'Operational')) {
     enterGather(x, 'JoinInOperational')
   }
 }
@@ -824,16 +831,16 @@ function onJoinInOperational(
 /** spec/totem/evs/gather.mu:100 */
 function onJoinInGather(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(185, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(187, Math.max(state.heardSeq, ringSeq))
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
 }
 
 /** spec/totem/evs/gather.mu:105 */
 function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { state } = x
-  state.heardSeq = x.wrote(186, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(188, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(187, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(187)
+  if (!x.asked(189, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(189)
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInCommit')
 }
@@ -841,13 +848,13 @@ function onJoinInCommit(x: EvsWork, { proc: theirs, failed: accused, ringSeq, le
 /** spec/totem/evs/gather.mu:112 */
 function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, leaving }: Join, peer: NodeId): void {
   const { config, state } = x
-  state.heardSeq = x.wrote(188, Math.max(state.heardSeq, ringSeq))
+  state.heardSeq = x.wrote(190, Math.max(state.heardSeq, ringSeq))
   // the join is stale or its sender is not in the ring being formed
-  if (!x.asked(189, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(189)
+  if (!x.asked(191, includes(state.joining, peer) && ringSeq >= state.ring.seq)) return x.refuse(191)
   restoreOldRing(x)
-  if (x.asked(190, meets(without(theirs, accused), state.failed) && !config.answersStaleJoins)) {
-    state.proc = x.wrote(191, toSet(state.joining))
-    state.failed = x.wrote(192, emptySet<NodeId>())
+  if (x.asked(192, meets(without(theirs, accused), state.failed) && !config.answersStaleJoins)) {
+    state.proc = x.wrote(193, toSet(state.joining))
+    state.failed = x.wrote(194, emptySet<NodeId>())
   }
   processJoin(x, peer, theirs, accused, ringSeq, leaving)
   enterGather(x, 'JoinInRecovery')
@@ -857,10 +864,10 @@ function onJoinInRecovery(x: EvsWork, { proc: theirs, failed: accused, ringSeq, 
 function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
   const { state } = x
   // its members differ from the agreed candidates
-  if (!x.asked(193, same(toSet(c.members), candidates(x)))) return x.refuse(193)
-  if (!x.asked(194, c.ring.seq > state.ring.seq)) return x.refuse(194) // an old commit token
+  if (!x.asked(195, same(toSet(c.members), candidates(x)))) return x.refuse(195)
+  if (!x.asked(196, c.ring.seq > state.ring.seq)) return x.refuse(196) // an old commit token
   // the commit token is not on its first rotation
-  if (!x.asked(195, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(195)
+  if (!x.asked(197, c.index === size(c.entries) && c.index < size(c.members))) return x.refuse(197)
   enterCommit(x, c)
 }
 
@@ -872,9 +879,9 @@ function onCommitTokenInGather(x: EvsWork, c: CommitToken): void {
  */
 function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
   const { state } = x
-  if (!x.asked(196, c.ring.seq === state.ring.seq)) return x.refuse(196) // it belongs to another ring
+  if (!x.asked(198, c.ring.seq === state.ring.seq)) return x.refuse(198) // it belongs to another ring
   // the commit token lacks entries
-  if (!x.asked(197, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(197)
+  if (!x.asked(199, c.index === size(c.members) && size(c.entries) === size(c.members))) return x.refuse(199)
   enterRecovery(x, c)
 }
 
@@ -885,11 +892,11 @@ function onCommitTokenInCommit(x: EvsWork, c: CommitToken): void {
 function onCommitTokenInRecovery(x: EvsWork): void {
   const { config, self, state } = x
   // only the representative starts the ring token, and once
-  if (!x.asked(198, isRep(x) && !state.originated)) return x.refuse(198)
-  state.originated = x.wrote(199, true)
-  state.flagged = x.wrote(200, size(state.owed) !== 0)
+  if (!x.asked(200, isRep(x) && !state.originated)) return x.refuse(200)
+  state.originated = x.wrote(201, true)
+  state.flagged = x.wrote(202, size(state.owed) !== 0)
   state.saved = x.wrote(
-    201,
+    203,
     Ringing$({
       kind: 'Ringing',
       token: Token$({
@@ -913,7 +920,7 @@ function onCommitTokenInRecovery(x: EvsWork): void {
 
 /**
  * A node that shuts down lists itself as failed, so that the others need not wait for a timeout.
- * (spec/totem/evs.mu:409)
+ * (spec/totem/evs.mu:410)
  */
 function onLeave(x: EvsWork): void {
   const { config, self, state } = x
@@ -931,7 +938,7 @@ function onLeave(x: EvsWork): void {
 
 /**
  * Drops the token and proposes the same members. Recovery completes the delivery of the old ring's messages. The causes of Gather are
- * those of corosync, so this node reports the one that the others will. (spec/totem/evs.mu:255)
+ * those of corosync, so this node reports the one that the others will. (spec/totem/evs.mu:256)
  */
 function renew(x: EvsWork): void {
   const { state } = x
@@ -941,12 +948,12 @@ function renew(x: EvsWork): void {
 
 /**
  * Detects an idle ring. As in corosync, it runs before the token is checked, so foreign and duplicate tokens count too.
- * (spec/totem/evs.mu:266)
+ * (spec/totem/evs.mu:267)
  */
 function detectIdle(x: EvsWork, seq: number): void {
   const { config, state } = x
   if (x.asked(0, seq === state.lastSeq)) {
-    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '268:24'), int(config.seqnoUnchanged + 1, '268:39')))
+    state.unchanged = x.wrote(1, Math.min(int(state.unchanged + 1, '269:24'), int(config.seqnoUnchanged + 1, '269:39')))
     if (x.asked(2, !has(state.armed, mergeCheck))) {
       x.arm(mergeCheck, config.merge)
     }
@@ -961,7 +968,7 @@ function detectIdle(x: EvsWork, seq: number): void {
 
 /**
  * Frees the delivered messages that the token's aru has covered on two consecutive visits. No member can request them any more.
- * (spec/totem/evs.mu:289)
+ * (spec/totem/evs.mu:290)
  */
 function release(x: EvsWork, upTo: number): void {
   const { state } = x
@@ -971,26 +978,26 @@ function release(x: EvsWork, upTo: number): void {
   state.released = x.wrote(8, edge)
 }
 
-/** spec/totem/evs.mu:296 */
+/** spec/totem/evs.mu:297 */
 function retransmit(x: EvsWork, seq: number): void {
   const { config, state } = x
-  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '297:39') : valueAt(state.store, seq, '297:63')
+  const m = state.phase === 'Recovery' ? valueAt(state.fresh, seq, '298:39') : valueAt(state.store, seq, '298:63')
   x.send(Mcast$({ kind: 'Mcast', of: m }), config.peers)
 }
 
 /**
  * Appends this node's retransmission requests to the token's, up to 30 in all. It waits `missCount` visits, as a message may be late.
- * (spec/totem/evs.mu:302)
+ * (spec/totem/evs.mu:303)
  */
 function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List<Missing> {
   const { config, state } = x
   let asked: List<Missing> = missing
-  for (const seq of range(int(state.aru + 1, '304:28'), last2, '304:28').items.filter(s => !hasMessage(x, s))) {
+  for (const seq of range(int(state.aru + 1, '305:28'), last2, '305:28').items.filter(s => !hasMessage(x, s))) {
     if (x.asked(9, size(asked) < 30)) {
-      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '306:24')))
+      state.missed = x.wrote(10, put(state.missed, seq, int((get(state.missed, seq) ?? 0) + 1, '307:24')))
       if (x.asked(
         11,
-        valueAt(state.missed, seq, '307:12') >= config.missCount &&
+        valueAt(state.missed, seq, '308:12') >= config.missCount &&
           !includes(asked, Missing$({ ring: state.ring, seq })),
       )) {
         asked = append(asked, Missing$({ ring: state.ring, seq }))
@@ -1000,16 +1007,16 @@ function requestMissing(x: EvsWork, missing: List<Missing>, last2: number): List
   return asked
 }
 
-/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:316) */
+/** Numbers and sends up to `allowed` queued messages, and returns their count. (spec/totem/evs.mu:317) */
 function sendNew(x: EvsWork, last2: number, allowed: number): number {
   const { config, self, state } = x
   const bodies = take(state.phase === 'Recovery' ? state.owed : state.waiting ? state.urgent : state.queue, allowed)
   const count = size(bodies)
   let seq: number = last2
   for (const body2 of bodies.items) {
-    seq = int(seq + 1, '321:14')
+    seq = int(seq + 1, '322:14')
     const m = Mcasted$({ ring: state.ring, seq, ordinal: state.sentEver, from: self, safe: config.safe, body: body2 })
-    state.sentEver = x.wrote(12, int(state.sentEver + 1, '323:19'))
+    state.sentEver = x.wrote(12, int(state.sentEver + 1, '324:19'))
     if (x.asked(13, state.phase === 'Recovery')) {
       state.fresh = x.wrote(14, put(state.fresh, seq, m))
     } else {
@@ -1032,13 +1039,13 @@ function sendNew(x: EvsWork, last2: number, allowed: number): number {
   return count
 }
 
-/** spec/totem/evs.mu:341 */
+/** spec/totem/evs.mu:342 */
 function updateAru(x: EvsWork): void {
   const { state } = x
   let at2: number = state.aru
-  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '343:36'))); turn++) {
-    round(turn, 20000, '343:5')
-    at2 = int(at2 + 1, '343:65')
+  for (let turn = 0; x.asked(23, at2 < state.high && hasMessage(x, int(at2 + 1, '344:36'))); turn++) {
+    round(turn, 20000, '344:5')
+    at2 = int(at2 + 1, '344:65')
   }
   state.aru = x.wrote(24, at2)
   state.missed = x.wrote(25, keepPairs(state.missed, (seq, n) => seq > at2))
@@ -1046,7 +1053,7 @@ function updateAru(x: EvsWork): void {
 
 /**
  * Updates `moreOld`, and installs the ring once enough rotations have shown every member that recovery is complete.
- * (spec/totem/evs.mu:349)
+ * (spec/totem/evs.mu:350)
  */
 function countRotation(x: EvsWork, token: Token): Token {
   const { state } = x
@@ -1064,13 +1071,13 @@ function countRotation(x: EvsWork, token: Token): Token {
   if (x.asked(31, times === 2)) {
     state.installSeq = x.wrote(32, t.seq)
   }
-  state.quiet = x.wrote(33, within(times, 0, 3, '363:5'))
+  state.quiet = x.wrote(33, within(times, 0, 3, '364:5'))
   if (x.asked(34, state.quiet >= 2 && state.installSeq <= state.aru)) {
     state.received = x.wrote(35, true)
   }
   state.rotations = x.wrote(
     36,
-    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '365:5'),
+    within(state.quiet === 3 && state.installSeq <= t.aru ? state.rotations + 1 : 0, 0, 2, '366:5'),
   )
   if (x.asked(37, state.rotations === 2)) {
     enterOperational(x)
@@ -1078,7 +1085,7 @@ function countRotation(x: EvsWork, token: Token): Token {
   return t
 }
 
-/** spec/totem/evs.mu:370 */
+/** spec/totem/evs.mu:371 */
 function sendSaved(x: EvsWork): void {
   const { self, state } = x
   const saved = state.saved
@@ -1093,13 +1100,13 @@ function sendSaved(x: EvsWork): void {
   }
 }
 
-/** spec/totem/evs/delivery.mu:40 */
+/** spec/totem/evs/delivery.mu:46 */
 function storeMessage(x: EvsWork, m: Mcasted): void {
   const { state } = x
   if (x.asked(
     38,
     m.seq > state.released &&
-      m.seq <= int(state.released + 16384, 'spec/totem/evs/delivery.mu:41:38') &&
+      m.seq <= int(state.released + 16384, 'spec/totem/evs/delivery.mu:47:38') &&
       !has(state.store, m.seq),
   )) {
     const key = m.seq
@@ -1111,27 +1118,27 @@ function storeMessage(x: EvsWork, m: Mcasted): void {
 
 /**
  * Delivers messages in order, up to the first gap or the first safe message that some member may still lack.
- * (spec/totem/evs/delivery.mu:49)
+ * (spec/totem/evs/delivery.mu:55)
  */
 function deliver(x: EvsWork): void {
   const { state } = x
   for (let turn = 0; x.asked(
     41,
-    has(state.store, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:50:11')) &&
+    has(state.store, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:56:11')) &&
       (!valueAt(
         state.store,
-        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:50:49'),
-        'spec/totem/evs/delivery.mu:50:43',
+        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:56:49'),
+        'spec/totem/evs/delivery.mu:56:43',
       ).safe ||
-        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:50:72') <= state.safeUpTo),
+        int(state.delivered + 1, 'spec/totem/evs/delivery.mu:56:72') <= state.safeUpTo),
   ); turn++) {
-    round(turn, 20000, 'spec/totem/evs/delivery.mu:50:5')
-    state.delivered = x.wrote(42, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:51:20'))
-    deliverMessage(x, valueAt(state.store, state.delivered, 'spec/totem/evs/delivery.mu:52:22'))
+    round(turn, 20000, 'spec/totem/evs/delivery.mu:56:5')
+    state.delivered = x.wrote(42, int(state.delivered + 1, 'spec/totem/evs/delivery.mu:57:20'))
+    deliverMessage(x, valueAt(state.store, state.delivered, 'spec/totem/evs/delivery.mu:58:22'))
   }
 }
 
-/** spec/totem/evs/delivery.mu:56 */
+/** spec/totem/evs/delivery.mu:62 */
 function deliverMessage(x: EvsWork, m: Mcasted): void {
   if (!x.asked(43, m.body.kind !== 'Old')) return // an encapsulated message of an old ring is not delivered
   x.emit(Delivered$({ kind: 'Delivered', of: m }))
@@ -1139,7 +1146,7 @@ function deliverMessage(x: EvsWork, m: Mcasted): void {
 
 /**
  * Asks the representative to release a held token, because this node has a message to send. As in corosync, it runs in any phase.
- * (spec/totem/evs/delivery.mu:85)
+ * (spec/totem/evs/delivery.mu:91)
  */
 function cancelHold(x: EvsWork): void {
   const { config, state } = x
@@ -1462,32 +1469,32 @@ function enterOperational(x: EvsWork): void {
   state.lastAru = x.wrote(120, 0)
 }
 
-/** Returns the members that the next ring would have. (spec/totem/evs.mu:174) */
+/** Returns the members that the next ring would have. (spec/totem/evs.mu:175) */
 function candidates({ state }: EvsReading): SortedSet<NodeId> {
   return without(state.proc, state.failed)
 }
 
-/** spec/totem/evs.mu:175 */
+/** spec/totem/evs.mu:176 */
 function isRep({ self, state }: EvsReading): boolean {
   return state.ring.rep === self
 }
 
-/** spec/totem/evs.mu:176 */
+/** spec/totem/evs.mu:177 */
 function hasMessage({ state }: EvsReading, seq: number): boolean {
   return state.phase === 'Recovery' ? has(state.fresh, seq) : has(state.store, seq)
 }
 
 /**
  * Flow control: returns how many messages this visit may send, given the free window and this node's share of the total backlog.
- * (spec/totem/evs.mu:280)
+ * (spec/totem/evs.mu:281)
  */
 function sendAllowance({ config, state }: EvsReading, token: Token, queued: number): number {
-  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '281:44')), 0)
-  const all = int(int(token.backlog + queued, '282:15') - state.waitedLast, '282:15')
+  const most = Math.max(Math.min(config.maxMessages, int(config.window - token.fcc, '282:44')), 0)
+  const all = int(int(token.backlog + queued, '283:15') - state.waitedLast, '283:15')
   if (all <= 0) {
     return most
   }
-  const share = div(int(config.window * state.waitedLast, '284:17'), all, '284:17')
+  const share = div(int(config.window * state.waitedLast, '285:17'), all, '285:17')
   return share > 0 ? Math.min(most, share) : most
 }
 
@@ -1570,52 +1577,52 @@ const settings: Settings<EvsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 267, column: 8, text: 'seq == lastSeq' },
-  /* 1 */ { kind: 'assign', file, line: 268, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
-  /* 2 */ { kind: 'if', file, line: 269, column: 10, text: 'not armed(mergeCheck)' },
-  /* 3 */ { kind: 'assign', file, line: 271, column: 7, text: 'unchanged := 0', field: 'unchanged' },
-  /* 4 */ { kind: 'assign', file, line: 275, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
-  /* 5 */ { kind: 'assign', file, line: 276, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
-  /* 6 */ { kind: 'when', file, line: 291, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
-  /* 7 */ { kind: 'assign', file, line: 292, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
-  /* 8 */ { kind: 'assign', file, line: 293, column: 5, text: 'released := edge', field: 'released' },
-  /* 9 */ { kind: 'if', file, line: 305, column: 10, text: 'size(asked) < 30' },
-  /* 10 */ { kind: 'assign', file, line: 306, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
-  /* 11 */ { kind: 'if', file, line: 307, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
-  /* 12 */ { kind: 'assign', file, line: 323, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
-  /* 13 */ { kind: 'if', file, line: 324, column: 10, text: 'phase == Recovery' },
-  /* 14 */ { kind: 'assign', file, line: 324, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
-  /* 15 */ { kind: 'assign', file, line: 324, column: 63, text: 'store[seq] := m', field: 'store' },
-  /* 16 */ { kind: 'if', file, line: 328, column: 8, text: 'phase == Recovery' },
-  /* 17 */ { kind: 'assign', file, line: 329, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
-  /* 18 */ { kind: 'if', file, line: 330, column: 15, text: 'awaitingSync' },
-  /* 19 */ { kind: 'assign', file, line: 331, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
-  /* 20 */ { kind: 'assign', file, line: 333, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
-  /* 21 */ { kind: 'if', file, line: 336, column: 8, text: 'count > 0' },
-  /* 22 */ { kind: 'assign', file, line: 336, column: 20, text: 'high := seq', field: 'high' },
-  /* 23 */ { kind: 'while', file, line: 343, column: 11, text: 'at < high and hasMessage(at + 1)' },
-  /* 24 */ { kind: 'assign', file, line: 344, column: 5, text: 'aru := at', field: 'aru' },
-  /* 25 */ { kind: 'assign', file, line: 345, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
-  /* 26 */ { kind: 'if', file, line: 351, column: 8, text: 'retransQueue != []' },
-  /* 27 */ { kind: 'if', file, line: 352, column: 10, text: 'not t.moreOld' },
-  /* 28 */ { kind: 'assign', file, line: 354, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
-  /* 29 */ { kind: 'if', file, line: 356, column: 15, text: 't.moreOld and hasSetMoreOld' },
-  /* 30 */ { kind: 'assign', file, line: 358, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
-  /* 31 */ { kind: 'if', file, line: 362, column: 8, text: 'times == 2' },
-  /* 32 */ { kind: 'assign', file, line: 362, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
-  /* 33 */ { kind: 'assign', file, line: 363, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
-  /* 34 */ { kind: 'if', file, line: 364, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
-  /* 35 */ { kind: 'assign', file, line: 364, column: 54, text: 'received := true', field: 'received' },
-  /* 36 */ { kind: 'assign', file, line: 365, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
-  /* 37 */ { kind: 'if', file, line: 366, column: 8, text: 'rotations == 2' },
-  /* 38 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 41, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
-  /* 39 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 42, column: 7, text: 'store[m.seq] := m', field: 'store' },
-  /* 40 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 43, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
-  /* 41 */ { kind: 'while', file: 'spec/totem/evs/delivery.mu', line: 50, column: 11, text: 'delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo)' },
-  /* 42 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 51, column: 7, text: 'delivered := delivered + 1', field: 'delivered' },
-  /* 43 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 57, column: 10, text: 'not m.body is Old(_)', reason: 'an encapsulated message of an old ring is not delivered' },
-  /* 44 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 86, column: 10, text: 'held', reason: 'the token is not held' },
-  /* 45 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 87, column: 5, text: 'held := false', field: 'held' },
+  /* 0 */ { kind: 'if', file, line: 268, column: 8, text: 'seq == lastSeq' },
+  /* 1 */ { kind: 'assign', file, line: 269, column: 7, text: 'unchanged := min(unchanged + 1, config.seqnoUnchanged + 1)', field: 'unchanged' },
+  /* 2 */ { kind: 'if', file, line: 270, column: 10, text: 'not armed(mergeCheck)' },
+  /* 3 */ { kind: 'assign', file, line: 272, column: 7, text: 'unchanged := 0', field: 'unchanged' },
+  /* 4 */ { kind: 'assign', file, line: 276, column: 5, text: 'lastSeq := seq', field: 'lastSeq' },
+  /* 5 */ { kind: 'assign', file, line: 277, column: 5, text: 'held := if isRep() then unchanged > config.seqnoUnchanged else unchanged >= config.seqnoUnchanged', field: 'held' },
+  /* 6 */ { kind: 'when', file, line: 292, column: 10, text: 'edge > released', reason: 'no further message has reached all members' },
+  /* 7 */ { kind: 'assign', file, line: 293, column: 5, text: 'store := { seq: m for seq, m in store where seq > edge }', field: 'store' },
+  /* 8 */ { kind: 'assign', file, line: 294, column: 5, text: 'released := edge', field: 'released' },
+  /* 9 */ { kind: 'if', file, line: 306, column: 10, text: 'size(asked) < 30' },
+  /* 10 */ { kind: 'assign', file, line: 307, column: 9, text: 'missed[seq] := (get(missed, seq) ?? 0) + 1', field: 'missed' },
+  /* 11 */ { kind: 'if', file, line: 308, column: 12, text: 'missed[seq] >= config.missCount and RetransmitRequest(ring: ring, seq: seq) not in asked' },
+  /* 12 */ { kind: 'assign', file, line: 324, column: 7, text: 'sentEver := sentEver + 1', field: 'sentEver' },
+  /* 13 */ { kind: 'if', file, line: 325, column: 10, text: 'phase == Recovery' },
+  /* 14 */ { kind: 'assign', file, line: 325, column: 30, text: 'recoveryStore[seq] := m', field: 'fresh' },
+  /* 15 */ { kind: 'assign', file, line: 325, column: 63, text: 'store[seq] := m', field: 'store' },
+  /* 16 */ { kind: 'if', file, line: 329, column: 8, text: 'phase == Recovery' },
+  /* 17 */ { kind: 'assign', file, line: 330, column: 7, text: 'retransQueue := drop(retransQueue, count)', field: 'owed' },
+  /* 18 */ { kind: 'if', file, line: 331, column: 15, text: 'awaitingSync' },
+  /* 19 */ { kind: 'assign', file, line: 332, column: 7, text: 'urgent := drop(urgent, count)', field: 'urgent' },
+  /* 20 */ { kind: 'assign', file, line: 334, column: 7, text: 'queue := drop(queue, count)', field: 'queue' },
+  /* 21 */ { kind: 'if', file, line: 337, column: 8, text: 'count > 0' },
+  /* 22 */ { kind: 'assign', file, line: 337, column: 20, text: 'high := seq', field: 'high' },
+  /* 23 */ { kind: 'while', file, line: 344, column: 11, text: 'at < high and hasMessage(at + 1)' },
+  /* 24 */ { kind: 'assign', file, line: 345, column: 5, text: 'aru := at', field: 'aru' },
+  /* 25 */ { kind: 'assign', file, line: 346, column: 5, text: 'missed := { seq: n for seq, n in missed where seq > at }', field: 'missed' },
+  /* 26 */ { kind: 'if', file, line: 352, column: 8, text: 'retransQueue != []' },
+  /* 27 */ { kind: 'if', file, line: 353, column: 10, text: 'not t.moreOld' },
+  /* 28 */ { kind: 'assign', file, line: 355, column: 9, text: 'hasSetMoreOld := true', field: 'flagged' },
+  /* 29 */ { kind: 'if', file, line: 357, column: 15, text: 't.moreOld and hasSetMoreOld' },
+  /* 30 */ { kind: 'assign', file, line: 359, column: 7, text: 'hasSetMoreOld := false', field: 'flagged' },
+  /* 31 */ { kind: 'if', file, line: 363, column: 8, text: 'times == 2' },
+  /* 32 */ { kind: 'assign', file, line: 363, column: 21, text: 'installSeq := t.seq', field: 'installSeq' },
+  /* 33 */ { kind: 'assign', file, line: 364, column: 5, text: 'visitsWithoutOld := times', field: 'quiet' },
+  /* 34 */ { kind: 'if', file, line: 365, column: 8, text: 'visitsWithoutOld >= 2 and installSeq <= aru' },
+  /* 35 */ { kind: 'assign', file, line: 365, column: 54, text: 'received := true', field: 'received' },
+  /* 36 */ { kind: 'assign', file, line: 366, column: 5, text: 'rotations := if visitsWithoutOld == 3 and installSeq <= t.aru then rotations + 1 else 0', field: 'rotations' },
+  /* 37 */ { kind: 'if', file, line: 367, column: 8, text: 'rotations == 2' },
+  /* 38 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 47, column: 8, text: 'm.seq > released and m.seq <= released + 16_384 and m.seq not in store' },
+  /* 39 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 48, column: 7, text: 'store[m.seq] := m', field: 'store' },
+  /* 40 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 49, column: 7, text: 'high := max(high, m.seq)', field: 'high' },
+  /* 41 */ { kind: 'while', file: 'spec/totem/evs/delivery.mu', line: 56, column: 11, text: 'delivered + 1 in store and (not store[delivered + 1].safe or delivered + 1 <= safeUpTo)' },
+  /* 42 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 57, column: 7, text: 'delivered := delivered + 1', field: 'delivered' },
+  /* 43 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 63, column: 10, text: 'not m.body is Old(_)', reason: 'an encapsulated message of an old ring is not delivered' },
+  /* 44 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 92, column: 10, text: 'held', reason: 'the token is not held' },
+  /* 45 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 93, column: 5, text: 'held := false', field: 'held' },
   /* 46 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 23, column: 5, text: 'aru := oldAru', field: 'aru' },
   /* 47 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 24, column: 5, text: 'high := oldHigh', field: 'high' },
   /* 48 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 25, column: 5, text: 'missed := {}', field: 'missed' },
@@ -1691,87 +1698,89 @@ const sites: readonly Site[] = [
   /* 118 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 87, column: 5, text: 'released := delivered', field: 'released' },
   /* 119 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 88, column: 5, text: 'safeUpTo := 0', field: 'safeUpTo' },
   /* 120 */ { kind: 'assign', file: 'spec/totem/evs/recovery.mu', line: 89, column: 5, text: 'lastAru := 0', field: 'lastAru' },
-  /* 121 */ { kind: 'assign', file, line: 181, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
-  /* 122 */ { kind: 'assign', file, line: 182, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
-  /* 123 */ { kind: 'when', file, line: 190, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
-  /* 124 */ { kind: 'when', file, line: 191, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
-  /* 125 */ { kind: 'when', file, line: 193, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
-  /* 126 */ { kind: 'if', file, line: 195, column: 8, text: 'exhausted' },
-  /* 127 */ { kind: 'when', file, line: 196, column: 10, text: 'not exhausted', reason: 'the ring is being renewed' },
-  /* 128 */ { kind: 'assign', file, line: 198, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
-  /* 129 */ { kind: 'if', file, line: 201, column: 8, text: 'phase == Operational' },
-  /* 130 */ { kind: 'assign', file, line: 202, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
-  /* 131 */ { kind: 'if', file, line: 216, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
-  /* 132 */ { kind: 'assign', file, line: 216, column: 86, text: 'held := false', field: 'held' },
-  /* 133 */ { kind: 'if', file, line: 218, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
-  /* 134 */ { kind: 'assign', file, line: 226, column: 5, text: 'sentLast := total', field: 'sentLast' },
-  /* 135 */ { kind: 'assign', file, line: 227, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
-  /* 136 */ { kind: 'if', file, line: 228, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
-  /* 137 */ { kind: 'assign', file, line: 231, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
-  /* 138 */ { kind: 'if', file, line: 232, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
-  /* 139 */ { kind: 'assign', file, line: 233, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
-  /* 140 */ { kind: 'assign', file, line: 234, column: 7, text: 'failed := failed + { self }', field: 'failed' },
-  /* 141 */ { kind: 'if', file, line: 236, column: 10, text: 'phase == Recovery' },
-  /* 142 */ { kind: 'assign', file, line: 239, column: 7, text: 'myHop := token.hop', field: 'myHop' },
-  /* 143 */ { kind: 'if', file, line: 241, column: 10, text: 'phase == Recovery' },
-  /* 144 */ { kind: 'assign', file, line: 242, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
-  /* 145 */ { kind: 'if', file, line: 244, column: 10, text: 'not holds' },
-  /* 146 */ { kind: 'if', file, line: 245, column: 10, text: 'phase == Operational' },
-  /* 147 */ { kind: 'if', file, line: 248, column: 10, text: 'holds' },
-  /* 148 */ { kind: 'when', file, line: 261, column: 10, text: 'phase == Operational', reason: 'a new ring is forming already' },
-  /* 149 */ { kind: 'when', file, line: 388, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 150 */ { kind: 'assign', file, line: 389, column: 5, text: 'unchanged := 0', field: 'unchanged' },
-  /* 151 */ { kind: 'if', file, line: 390, column: 8, text: 'isRep()' },
-  /* 152 */ { kind: 'when', file, line: 396, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
-  /* 153 */ { kind: 'assign', file, line: 397, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 121 */ { kind: 'assign', file, line: 182, column: 5, text: 'ring := Ring(rep: self, seq: stored + 1)', field: 'ring' },
+  /* 122 */ { kind: 'assign', file, line: 183, column: 5, text: 'highestRingSeq := stored + 1', field: 'heardSeq' },
+  /* 123 */ { kind: 'when', file, line: 191, column: 10, text: 'token.ring == ring', reason: 'a token of another ring' },
+  /* 124 */ { kind: 'when', file, line: 192, column: 10, text: 'token.hop > myHop', reason: 'a token seen before' },
+  /* 125 */ { kind: 'when', file, line: 194, column: 10, text: 'token.seq - aru < 16_384', reason: 'the token\'s sequence number is too far ahead' },
+  /* 126 */ { kind: 'if', file, line: 196, column: 8, text: 'exhausted' },
+  /* 127 */ { kind: 'when', file, line: 197, column: 10, text: 'not exhausted', reason: 'the ring is being renewed' },
+  /* 128 */ { kind: 'assign', file, line: 199, column: 5, text: 'lastAru := token.aru', field: 'lastAru' },
+  /* 129 */ { kind: 'if', file, line: 202, column: 8, text: 'phase == Operational' },
+  /* 130 */ { kind: 'assign', file, line: 203, column: 7, text: 'safeUpTo := max(safeUpTo, min(before, token.aru))', field: 'safeUpTo' },
+  /* 131 */ { kind: 'if', file, line: 217, column: 8, text: 'config.cancelHoldOnRetransmit and (size(t.missing) > 0 or size(resent) > 0)' },
+  /* 132 */ { kind: 'assign', file, line: 217, column: 86, text: 'held := false', field: 'held' },
+  /* 133 */ { kind: 'if', file, line: 219, column: 8, text: 'released + 16_384 - allowed - config.window < t.seq' },
+  /* 134 */ { kind: 'assign', file, line: 227, column: 5, text: 'sentLast := total', field: 'sentLast' },
+  /* 135 */ { kind: 'assign', file, line: 228, column: 5, text: 'backlogLast := queued', field: 'waitedLast' },
+  /* 136 */ { kind: 'if', file, line: 229, column: 8, text: 'aru < t.aru or t.aruBy == Some(self) or t.aruBy == None' },
+  /* 137 */ { kind: 'assign', file, line: 232, column: 5, text: 'aruStalls := if t.aru == before and t.aruBy != None then aruStalls + 1 else 0', field: 'stuck' },
+  /* 138 */ { kind: 'if', file, line: 233, column: 8, text: 'aruStalls > config.failToReceive and t.aruBy == Some(self)' },
+  /* 139 */ { kind: 'assign', file, line: 234, column: 7, text: 'failedToReceive := true', field: 'gaveUp' },
+  /* 140 */ { kind: 'assign', file, line: 235, column: 7, text: 'failed := failed + { self }', field: 'failed' },
+  /* 141 */ { kind: 'if', file, line: 237, column: 10, text: 'phase == Recovery' },
+  /* 142 */ { kind: 'assign', file, line: 240, column: 7, text: 'myHop := token.hop', field: 'myHop' },
+  /* 143 */ { kind: 'if', file, line: 242, column: 10, text: 'phase == Recovery' },
+  /* 144 */ { kind: 'assign', file, line: 243, column: 7, text: 'saved := Ringing(t)', field: 'saved' },
+  /* 145 */ { kind: 'if', file, line: 245, column: 10, text: 'not holds' },
+  /* 146 */ { kind: 'if', file, line: 246, column: 10, text: 'phase == Operational' },
+  /* 147 */ { kind: 'if', file, line: 249, column: 10, text: 'holds' },
+  /* 148 */ { kind: 'when', file, line: 262, column: 10, text: 'phase == Operational', reason: 'a new ring is forming already' },
+  /* 149 */ { kind: 'when', file, line: 389, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 150 */ { kind: 'assign', file, line: 390, column: 5, text: 'unchanged := 0', field: 'unchanged' },
+  /* 151 */ { kind: 'if', file, line: 391, column: 8, text: 'isRep()' },
+  /* 152 */ { kind: 'when', file, line: 397, column: 10, text: 'theirs == ring', reason: 'it belongs to another ring' },
+  /* 153 */ { kind: 'assign', file, line: 398, column: 5, text: 'unchanged := 0', field: 'unchanged' },
   /* 154 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 8, column: 8, text: 'of.ring != ring' },
   /* 155 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 9, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
   /* 156 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 18, column: 8, text: 'of.ring != ring' },
   /* 157 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 19, column: 12, text: 'of.from not in proc', reason: 'the sender is already a candidate' },
   /* 158 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 20, column: 7, text: 'proc := proc + { of.from }', field: 'proc' },
-  /* 159 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 29, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
-  /* 160 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
-  /* 161 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 31, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
-  /* 162 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 32, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
-  /* 163 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 33, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
-  /* 164 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 62, column: 8, text: 'first' },
-  /* 165 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
-  /* 166 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 62, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
-  /* 167 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 70, column: 8, text: 'first' },
-  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 16, text: 'urgent := next', field: 'urgent' },
-  /* 169 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 70, column: 40, text: 'queue := next', field: 'queue' },
-  /* 170 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 77, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
-  /* 171 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 78, column: 5, text: 'awaitingSync := false', field: 'waiting' },
-  /* 172 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 79, column: 5, text: 'queue := queue + urgent', field: 'queue' },
-  /* 173 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 80, column: 5, text: 'urgent := []', field: 'urgent' },
-  /* 174 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 81, column: 8, text: 'queue != []' },
-  /* 175 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
-  /* 176 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 177 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 178 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
-  /* 179 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
-  /* 180 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
-  /* 181 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 182 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
-  /* 183 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
-  /* 184 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
-  /* 185 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 186 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 187 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 188 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
-  /* 189 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
-  /* 190 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 118, column: 8, text: 'theirs - accused meets failed and not config.answersStaleJoins' },
-  /* 191 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 119, column: 7, text: 'proc := toSet(joining)', field: 'proc' },
-  /* 192 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 120, column: 7, text: 'failed := {}', field: 'failed' },
-  /* 193 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
-  /* 194 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
-  /* 195 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
-  /* 196 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
-  /* 197 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
-  /* 198 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
-  /* 199 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
-  /* 200 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
-  /* 201 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
+  /* 159 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 23, column: 12, text: 'not oldSaved', reason: 'its ring was abandoned, and the store belongs to the old ring' },
+  /* 160 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 30, column: 10, text: 'of.ring == ring', reason: 'it belongs to another ring' },
+  /* 161 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 32, column: 8, text: 'not of.body is Old(_) and of.seq <= installSeq and not config.answersStaleJoins' },
+  /* 162 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 36, column: 10, text: 'of.body is Old(_)', reason: 'only messages of old rings are sent during recovery' },
+  /* 163 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 37, column: 8, text: 'of.seq <= 16_384 and of.seq not in recoveryStore' },
+  /* 164 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 38, column: 7, text: 'recoveryStore[of.seq] := of', field: 'fresh' },
+  /* 165 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 39, column: 7, text: 'high := max(high, of.seq)', field: 'high' },
+  /* 166 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 68, column: 8, text: 'first' },
+  /* 167 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 68, column: 16, text: 'urgent := append(urgent, body)', field: 'urgent' },
+  /* 168 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 68, column: 56, text: 'queue := append(queue, body)', field: 'queue' },
+  /* 169 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 76, column: 8, text: 'first' },
+  /* 170 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 76, column: 16, text: 'urgent := next', field: 'urgent' },
+  /* 171 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 76, column: 40, text: 'queue := next', field: 'queue' },
+  /* 172 */ { kind: 'when', file: 'spec/totem/evs/delivery.mu', line: 83, column: 10, text: 'done == ring', reason: 'the synchronisation belongs to an earlier ring' },
+  /* 173 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 84, column: 5, text: 'awaitingSync := false', field: 'waiting' },
+  /* 174 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 85, column: 5, text: 'queue := queue + urgent', field: 'queue' },
+  /* 175 */ { kind: 'assign', file: 'spec/totem/evs/delivery.mu', line: 86, column: 5, text: 'urgent := []', field: 'urgent' },
+  /* 176 */ { kind: 'if', file: 'spec/totem/evs/delivery.mu', line: 87, column: 8, text: 'queue != []' },
+  /* 177 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 29, column: 10, text: 'isRep()', reason: 'only the representative announces the ring' },
+  /* 178 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 36, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 179 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 37, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 180 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 42, column: 10, text: 'theirs != ring', reason: 'it announces this node\'s own ring' },
+  /* 181 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 43, column: 10, text: 'peer not in proc', reason: 'the sender is already a candidate' },
+  /* 182 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 44, column: 5, text: 'proc := proc + { peer }', field: 'proc' },
+  /* 183 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 93, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 184 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 94, column: 10, text: 'self not in accused', reason: 'the join lists this node as failed' },
+  /* 185 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 95, column: 10, text: 'peer not in members or ringSeq >= ring.seq', reason: 'the join is older than this node\'s ring' },
+  /* 186 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 97, column: 8, text: 'phase == Operational' },
+  /* 187 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 101, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 188 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 106, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 189 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 107, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 190 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 113, column: 5, text: 'highestRingSeq := max(highestRingSeq, ringSeq)', field: 'heardSeq' },
+  /* 191 */ { kind: 'when', file: 'spec/totem/evs/gather.mu', line: 114, column: 10, text: 'peer in joining and ringSeq >= ring.seq', reason: 'the join is stale or its sender is not in the ring being formed' },
+  /* 192 */ { kind: 'if', file: 'spec/totem/evs/gather.mu', line: 118, column: 8, text: 'theirs - accused meets failed and not config.answersStaleJoins' },
+  /* 193 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 119, column: 7, text: 'proc := toSet(joining)', field: 'proc' },
+  /* 194 */ { kind: 'assign', file: 'spec/totem/evs/gather.mu', line: 120, column: 7, text: 'failed := {}', field: 'failed' },
+  /* 195 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 53, column: 10, text: '{ n for n in c.members } == candidates()', reason: 'its members differ from the agreed candidates' },
+  /* 196 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 54, column: 10, text: 'c.ring.seq > ring.seq', reason: 'an old commit token' },
+  /* 197 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 55, column: 10, text: 'c.index == size(c.entries) and c.index < size(c.members)', reason: 'the commit token is not on its first rotation' },
+  /* 198 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 63, column: 10, text: 'c.ring.seq == ring.seq', reason: 'it belongs to another ring' },
+  /* 199 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 64, column: 10, text: 'c.index == size(c.members) and size(c.entries) == size(c.members)', reason: 'the commit token lacks entries' },
+  /* 200 */ { kind: 'when', file: 'spec/totem/evs/commit.mu', line: 70, column: 10, text: 'isRep() and not originated', reason: 'only the representative starts the ring token, and once' },
+  /* 201 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 71, column: 5, text: 'originated := true', field: 'originated' },
+  /* 202 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 72, column: 5, text: 'hasSetMoreOld := retransQueue != []', field: 'flagged' },
+  /* 203 */ { kind: 'assign', file: 'spec/totem/evs/commit.mu', line: 73, column: 5, text: 'saved := Ringing( Token( ring: ring, seq: 0, hop: 0, aru: -1, aruBy: Some(self), missing: [], fcc: 0, backlog: 0, moreOld: retransQueue != [] ) )', field: 'saved' },
 ]
 
 const rules: Rules<EvsConfig, EvsState> = {
@@ -1834,7 +1843,7 @@ const rules: Rules<EvsConfig, EvsState> = {
   draft: (before, write) => produce<EvsState, Open<EvsState>>(before, write),
 }
 
-/** spec/totem/evs.mu:49 */
+/** spec/totem/evs.mu:50 */
 export const Evs: Machine<EvsConfig, EvsState, {
   hears: RenewRing | Send | SendTogether | SyncDone | Leave,
   emits: RingExhausted | Sequenced | Delivered | GatherEntered | Moved | Installed,
@@ -1843,7 +1852,7 @@ export const Evs: Machine<EvsConfig, EvsState, {
   kind: 'machine',
   name: 'Evs',
   module: 'totem/evs',
-  hash: '5a2f3ed5833bd08bdd118d4c5cb04766218d53f0a952db99f9a99e519af1112f',
+  hash: '33f2d057b6499e55b6121a2b75a5a35dfcbd6bf6e68cf90c9fd5a9229a1851e4',
   config: settings.fields,
   phases: ['Gather', 'Commit', 'Recovery', 'Operational'],
   state: rules.state,

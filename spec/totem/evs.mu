@@ -38,6 +38,7 @@
 ///
 /// - Counters never wrap. The members form a new ring before that, on which they begin at 0. To corosync this is an ordinary join.
 /// - Commit drops a multicast of the ring being formed, which no member can have sent yet. corosync stores it with the old ring's.
+/// - A node gives up a Recovery that waits for a new message of the ring, where corosync waits until it fails to receive.
 /// - Unless `answersStaleJoins` is set, two kinds of join get no answer, because the answers can livelock
 ///   (src/docs/check/findings.md): a join whose only news is the failed set of another ring, and a join that lists this node as failed
 ///   but predates its ring. For the same reason, a node whose Recovery is interrupted drops accusations that the sender has dropped.
@@ -67,7 +68,7 @@ machine Evs {
     failToReceive: int = 2_500
     /// A token with requests on it is not held (`cancel_token_hold_on_retransmit`).
     cancelHoldOnRetransmit: bool = false
-    /// Stale joins are answered too, as in corosync. This can livelock.
+    /// Stale joins are answered too, and a stalled Recovery goes on, as in corosync. Both can livelock.
     answersStaleJoins: bool = false
     /// Every message is delivered only once every member has it. corosync never does this.
     safe: bool = false

@@ -2,8 +2,11 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { readCapture } from '../../../src/formats/pcap.ts'
 import { decodePacket } from '../../../src/formats/totem/decode-packet.ts'
 import { missingForRing } from '../../lab/namespaces.ts'
+import { tokenMatch } from '../../lab/packet-match.ts'
 import { Ring } from '../../lab/ring.ts'
 import { type Attempt, type Finding, on } from '../live/finding.ts'
+import { interruptRecovery } from '../live/interrupted-recovery.ts'
+import { selectedOf } from '../selection.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { downscaleFindings } from './downscale.ts'
 import {
@@ -22,8 +25,7 @@ import {
 } from './quorum.ts'
 import { windowInNewView } from './window.ts'
 
-/** MUSTER_FINDINGS selects findings by a pattern, MUSTER_ROUNDS repeats each, and MUSTER_TOKENS lists token timeouts in milliseconds. */
-const chosen = process.env.MUSTER_FINDINGS ?? (process.env.MUSTER_NIGHTLY ? '' : undefined)
+/** MUSTER_ROUNDS repeats each finding, and MUSTER_TOKENS lists token timeouts in milliseconds. */
 const rounds = Number(process.env.MUSTER_ROUNDS ?? 1)
 const tokens = (process.env.MUSTER_TOKENS ?? '300').split(',').map(Number)
 
@@ -58,6 +60,7 @@ const all: readonly Finding[] = [
     always: false,
     play: joinStorm,
   },
+  { name: 'a token lost at the end of a recovery: the next recovery stalls', always: false, play: stalledRecovery },
   {
     name: 'auto_tie_breaker, boot of the fourth into a half: one view disagrees',
     always: true,
@@ -177,7 +180,7 @@ export async function findings(): Promise<SuiteResult> {
   if (missing !== undefined) return skipped('findings', missing)
   const failures: { name: string; lines: string[] }[] = []
   const told: string[] = []
-  const wanted = all.filter(({ name }) => new RegExp(chosen ?? `^(${defaultFindings.join('|')})`).test(name))
+  const wanted = selectedOf(all, ({ name }) => defaultFindings.some(prefix => name.startsWith(prefix)))
   for (const { name, always, play } of wanted)
     for (const token of tokens) {
       const results: Attempt[] = []
@@ -219,8 +222,8 @@ function earlyRelease(
     await pause(1500)
     const next = tokenSeq(ring) + 1
     ring.network.drop(1, 3, '-p', 'udp', '!', '--sport', '5405')
-    ring.network.drop(2, 3, ...tokenOf(next))
-    if (!twice) ring.network.once(1, 2, ...tokenOf(next))
+    ring.network.drop(2, 3, ...tokenMatch({ seq: next }))
+    if (!twice) ring.network.once(1, 2, ...tokenMatch({ seq: next }))
     clients[0]?.send(Buffer.from('said once'))
     await pause(token * 0.7)
     ring.split([1], [2, 3])
@@ -274,6 +277,16 @@ function joinStorm(token: number): Promise<Attempt> {
 /** A tcpdump filter for join messages. */
 const joins = 'udp and dst port 5405 and udp[11] = 3'
 
+function stalledRecovery(token: number): Promise<Attempt> {
+  const nodes = [1, 2, 3, 4, 5]
+  const ring = new Ring(nodes, [], { token })
+  return on(ring, nodes, async () => {
+    await ring.settled()
+    const found = await interruptRecovery(ring)
+    return { shown: found.some(line => line.includes('Retransmit List')), said: found[0] ?? 'a ring formed' }
+  })
+}
+
 /** The sequence number that the token of an idle ring carries. */
 function tokenSeq(ring: Ring): number {
   const from = `udp and src host ${ring.network.address(1)} and src port 5405 and udp[11] = 0`
@@ -282,11 +295,4 @@ function tokenSeq(ring: Ring): number {
     if (read && 'packet' in read && read.packet.kind === 'OrfToken') return read.packet.seq
   }
   throw new Error('no token came by')
-}
-
-/** An iptables match for tokens with this sequence number, which is little endian and 21 bytes after the IP header. */
-function tokenOf(seq: number): string[] {
-  const bytes = Buffer.alloc(4)
-  bytes.writeUInt32LE(seq)
-  return ['-p', 'udp', '--sport', '5405', '-m', 'u32', '--u32', `0>>22&0x3C@21=0x${bytes.toString('hex')}`]
 }

@@ -2,8 +2,10 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { random } from '../../../src/core/random.ts'
 import { missingForRing } from '../../lab/namespaces.ts'
 import { describeTransport, Ring, type RingOptions } from '../../lab/ring.ts'
+import { selectedOf } from '../selection.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { apart, nodeDies, ordered } from './groups.ts'
+import { interruptRecovery } from './interrupted-recovery.ts'
 import { viewGroup, viewsEvict, viewsOutlive } from './views.ts'
 
 /** Random rounds of faults on each ring; the seed repeats them. */
@@ -79,6 +81,15 @@ async function expectsFewer(ring: Ring, { all, real, muster }: Roles): Promise<s
   return [...found, ...refused, ...taken, ...lowered, ...propagated, ...(await ring.settled())]
 }
 
+const interruptedRecovery: Scenario = {
+  name: 'the token is lost in the last rotation of a recovery',
+  play: async ring => {
+    const found = await interruptRecovery(ring)
+    ring.of(5).start()
+    return [...found, ...(await ring.settled())]
+  },
+}
+
 export const fewerVotes: Scenario = { name: 'an operator expects fewer votes', play: expectsFewer }
 
 export const scenarios: readonly Scenario[] = [
@@ -137,12 +148,12 @@ export const scenarios: readonly Scenario[] = [
 
 /** Muster nodes in rings with real corosync: after each fault all of them show the same members, ring, votes and quorum. */
 export function live(): Promise<SuiteResult> {
-  const { MUSTER_NIGHTLY, MUSTER_ROUNDS, MUSTER_SCENES, MUSTER_RINGS } = process.env
-  const whole = MUSTER_NIGHTLY || MUSTER_ROUNDS || MUSTER_SCENES || MUSTER_RINGS
+  const { MUSTER_NIGHTLY, MUSTER_ROUNDS, MUSTER_SCENARIOS, MUSTER_RINGS } = process.env
+  const whole = MUSTER_NIGHTLY || MUSTER_ROUNDS || MUSTER_SCENARIOS || MUSTER_RINGS
   // By default each scenario runs on one ring. Neighbours in the list are alike, so both rings meet nearly every kind of fault.
   const share = (ring: number) => scenarios.filter((_, i) => whole || i % 2 === ring)
   return playPlans('live', [
-    { real: [1, 2, 3], muster: [4, 5], options: {}, scenarios: share(1), rounds },
+    { real: [1, 2, 3], muster: [4, 5], options: {}, scenarios: [interruptedRecovery, ...share(1)], rounds },
     { real: [3], muster: [1, 2, 4, 5], options: {}, scenarios: share(0), rounds },
   ])
 }
@@ -158,9 +169,10 @@ export async function playPlans(
     return process.env.CI ? { suite, played: 1, matched: 0, looks: 0, failures, leftOut: [] } : skipped(suite, missing)
   }
   const failures: { name: string; lines: string[] }[] = []
+  const chosen = selectedOf(plans.flatMap(plan => plan.scenarios))
   let [played, looks] = [0, 0]
   for (const plan of plans.filter(one => nameOf(one).includes(process.env.MUSTER_RINGS ?? ''))) {
-    const made = await playRing(plan)
+    const made = await playRing({ ...plan, scenarios: plan.scenarios.filter(one => chosen.includes(one)) })
     failures.push(...made.failures)
     played += made.played
     looks += made.looks
@@ -200,7 +212,7 @@ async function playRing(plan: Plan) {
       await pause(200)
     }
     if (!note('they boot', await ring.settled())) return { failures, played, looks: ring.looks }
-    for (const scenario of plan.scenarios.filter(one => one.name.includes(process.env.MUSTER_SCENES ?? '')))
+    for (const scenario of plan.scenarios)
       if (!note(scenario.name, await scenario.play(ring, roles))) return { failures, played, looks: ring.looks }
     const chance = random(seed)
     for (let round = 1; round <= plan.rounds; round++)

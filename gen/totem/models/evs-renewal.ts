@@ -96,7 +96,7 @@ export const Flooder: Machine<FlooderConfig, FlooderState, { hears: Flood, emits
   kind: 'machine',
   name: 'Flooder',
   module: 'totem/models/evs-renewal',
-  hash: '195a63427380b4e1bd9cd9e3caf16c6e426236a8987b8d71257a737fd93ceb87',
+  hash: '0c721660d6fb89e39d5432816a34a90f23f40bd0376c99d48d6f35d57bc4b093',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -160,7 +160,7 @@ export const Correspondent: Machine<CorrespondentConfig, CorrespondentState, {
   kind: 'machine',
   name: 'Correspondent',
   module: 'totem/models/fragments',
-  hash: '014987d88d062e15ac60c0994033705425eff4ac423c0b29c332a00d08446171',
+  hash: '5e59fe11aa5ca60006ff2c5d43f7360245b6cfa48e118695854c13f61c799b5a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -20,6 +20,7 @@ part of Evs {
       proc := proc + { of.from }
       enterGather(ForeignInGather)
     } else {
+      when not oldSaved else "its ring was abandoned, and the store belongs to the old ring"
       storeMessage(of)
     }
   }
@@ -27,6 +28,11 @@ part of Evs {
   /// In Recovery, messages of the old ring arrive encapsulated in messages of the new ring.
   on Mcast(of) in Recovery {
     when of.ring == ring else "it belongs to another ring"
+    // corosync can install a ring too early. A recovery that waits for one of its new messages would never end.
+    if not of.body is Old(_) and of.seq <= installSeq and not config.answersStaleJoins {
+      restoreOldRing()
+      enterGather(JoinInRecovery)
+    }
     when of.body is Old(_) else "only messages of old rings are sent during recovery"
     if of.seq <= 16_384 and of.seq not in recoveryStore {
       recoveryStore[of.seq] := of

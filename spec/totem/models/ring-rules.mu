@@ -29,6 +29,9 @@ fn recoveredFirst(a: Evs, b: Evs): bool =
   a.phase == Operational and b.id in a.members and installed(b).seq < a.ring.seq
     implies no s, m in a.store: m.ring == a.ring and isPlain(m)
 
+/// Every ring numbers its messages from 1, so a message of another ring would take the place of one that is missing.
+fn storesOneRing(n: Evs): bool = forall _, m in n.store: m.ring == installed(n)
+
 /// A node forwards the token with the next hop number, and that number determines the sender. A node accepts only rising hops, so each
 /// hop of a ring is accepted once, by one node.
 fn takesTurns(n: Evs): bool = match ringToken(n) {
@@ -74,6 +77,7 @@ stack Membership = Evs
 model RingRules {
   nodes 2 of Membership { peers: nodes }
   always recoveredFirst: forall a, b in alive: recoveredFirst(a, b)
+  always storesOneRing: forall n in alive: storesOneRing(n)
   always takesTurns: forall n in alive: takesTurns(n)
   always inLine: forall a, b in alive: inLine(a, b)
   always releasedByAll: forall a, b in alive: releasedByAll(a, b)

@@ -3,6 +3,7 @@
 
 use totem/evs: Evs
 use totem/models/evs: Evs2Late
+use totem/models/evs-recovery: LateOldMessage, EarlyInstall
 use totem/models/evs-interrupted: InterruptedInstall
 use totem/models/simulated: Deaf, Drizzle
 use totem/models/simulated-rules: Reboots, OneCut, Deaths, Asks
@@ -64,4 +65,16 @@ mutant ActsOnOldTokens of Evs on Drizzle {
 mutant KeepsAccusations of Evs on InterruptedInstall {
   change `meets failed and not` to `meets failed and`
   caught by forgives
+}
+
+/// A late message of an interrupted recovery fills a gap among the old ring's messages, and the missing one is never delivered.
+mutant MixesRings of Evs on LateOldMessage {
+  change `when not oldSaved else` to `when true else`
+  caught by storesOneRing
+}
+
+/// A recovery waits for a message that it will never accept.
+mutant AwaitsNewMessage of Evs on EarlyInstall {
+  change `of.seq <= installSeq and` to `of.seq < installSeq and`
+  caught by recoveryEnds
 }

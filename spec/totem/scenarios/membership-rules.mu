@@ -213,6 +213,33 @@ scenario "recovery exchanges the old messages, and skips a lost member's after a
   expect emitted(Delivered) == []
 }
 
+scenario "a late message of an interrupted recovery does not fill a gap in the old ring" on ScriptedRing {
+  settle for 1s
+  crash 1
+  crash 3
+  forge Mcast(note(1, 3)) from 3 to 2
+  forge Mcast(note(3, 3)) from 3 to 2
+  forge withoutThree from 1 to 2
+  forge regrouped from 1 to 2
+  forge regrouped with { hop: 3, entries: [lacking, lacking], index: 2 } from 1 to 2
+  settle for 3001ms
+  forge resent(2, 3, 3) from 1 to 2
+  forge regrouped with { ring: Ring(rep: 1, seq: 17) } from 1 to 2
+  expect [c.entries for c in sent(CommitToken)] == [[lacking, lacking]]
+}
+
+scenario "a member gives up a recovery that waits for a new message" on ScriptedMember {
+  forge proposal from 1 to 2
+  forge commitAt(1) from 1 to 2
+  forge commitAt(4) from 1 to 2
+  forge idle with { hop: 0 } from 1 to 2
+  forge idle with { hop: 3, seq: 1 } from 1 to 2
+  forge Mcast(note(2, 1)) from 1 to 2
+  expect 2.phase == Recovery
+  forge Mcast(note(1, 1)) from 1 to 2
+  expect emitted(GatherEntered) == [GatherEntered(JoinInRecovery)]
+}
+
 scenario "a member flags the old messages that it has yet to send" on ScriptedRing with { maxMessages: 1 } {
   settle for 1s
   crash 1
