@@ -40,16 +40,19 @@ export function violatedBy(
       return { model: name, properties: violatedInWalks(closed) }
     }
     if ([...whyNotRun(closed), ...whyNotChecked(closed)].length > 0) return { model: name, properties: [] }
-    return { model: name, properties: violatedInRuns(closed) }
+    return { model: name, properties: violatedInRuns(closed, mutant.caught) }
   })
 }
 
-function violatedInRuns(closed: ClosedModel): readonly string[] {
+/** A run ends at its first violation, which need not be a wanted one. Those count only if no later run has the wanted ones. */
+function violatedInRuns(closed: ClosedModel, wanted: readonly string[]): readonly string[] {
+  let others: readonly string[] = []
   for (let seed = 1; seed <= maxRuns; seed++) {
     const { violated } = simulationRun(closed, seed)
-    if (violated.length > 0) return violated
+    if (violated.length > 0 && wanted.every(one => violated.includes(one))) return violated
+    if (others.length === 0) others = violated
   }
-  return []
+  return others
 }
 
 function violatedInWalks(closed: ClosedModel): string[] {
