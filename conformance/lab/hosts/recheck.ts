@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs'
-import { type ExpectedVerdict, recheckFiles, recheckStores } from '../recheck.ts'
+import { type ExpectedVerdict, recheckFiles, recheckStores, storesFlushed } from '../recheck.ts'
 import type { Host } from './host.ts'
+import type { Lab } from './lab.ts'
 
 /** Checks the stores of one cluster, and any files of `--trace /var/log/trace.jsonl`. Returns the failures. */
 export async function recheckCluster(hosts: readonly Host[], expected?: ExpectedVerdict): Promise<string[]> {
@@ -12,6 +13,14 @@ export async function recheckCluster(hosts: readonly Host[], expected?: Expected
     ...(await recheckStores(ofMuster.map(stateFolders), { ...options, only: 'node' })),
     ...(files.length > 0 ? await recheckFiles(files, options) : []),
   ]
+}
+
+/** Ends a lab of one cluster, and returns the failures of its recheck. */
+export async function closeAndRecheck(lab: Lab): Promise<string[]> {
+  await storesFlushed()
+  await lab.close()
+  const failures = await recheckCluster(lab.hosts)
+  return failures.length > 0 ? [`in ${lab.folder}:`, ...failures] : []
 }
 
 /** Checks the cluster of each site, and the ticket members on all hosts. Returns the failures. */

@@ -28,13 +28,14 @@ const faultsOfHistory = 4
 
 export type Play = (side: Side, driver: Driver, random: Random, folder: string) => Promise<void>
 
-/** Plays one run per seed on a cluster that keeps running, and saves it in FOLDER/SEED. */
-export async function record(play: Play, driver: Driver, seeds: readonly number[], folder: string): Promise<void> {
+/** Plays one run per seed on a cluster that keeps running, and saves it in FOLDER/SEED. Returns the failures of the traces' recheck. */
+export async function record(play: Play, driver: Driver, seeds: readonly number[], folder: string): Promise<string[]> {
+  const failures: string[] = []
   let side: Side | undefined
   try {
     for (const seed of seeds) {
       if (!(await side?.reset())) {
-        await side?.close()
+        failures.push(...((await side?.close()) ?? []))
         side = new Side(path.join(folder, `lab-${seed}`), { ...driver, stack: withSyslog(driver.stack) })
         side.lab.write('etc/corosync.conf', corosyncConf(side.lab.hosts, logging))
         await side.start()
@@ -42,8 +43,9 @@ export async function record(play: Play, driver: Driver, seeds: readonly number[
       await play(side as Side, driver, generator(seed), path.join(folder, String(seed)))
     }
   } finally {
-    await side?.close()
+    failures.push(...((await side?.close()) ?? []))
   }
+  return failures
 }
 
 /** Loads a random CIB and injects one fault. Saves truth.json, and in a folder for each host the lines that it logged. */

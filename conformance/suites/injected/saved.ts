@@ -13,14 +13,13 @@ export interface Log {
 export const systemLogs: readonly string[] = ['messages']
 export const detailLogs: readonly string[] = ['pacemaker.log', 'corosync.log', 'muster.log']
 
-/** Gives a suite a temporary folder. */
+/** Gives a suite a temporary folder, which remains after a failure. */
 export async function inFolder(work: (folder: string) => Promise<SuiteResult>): Promise<SuiteResult> {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-injected-'))
-  try {
-    return await work(folder)
-  } finally {
-    rmSync(folder, { recursive: true })
-  }
+  const result = await work(folder)
+  if (result.failures.length > 0) return { ...result, told: [...(result.told ?? []), `the runs are in ${folder}`] }
+  rmSync(folder, { recursive: true })
+  return result
 }
 
 export function truthIn(run: string): Truth {

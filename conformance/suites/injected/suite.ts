@@ -62,9 +62,12 @@ async function live(suite: string, { name, play, check, pacemaker, muster }: Rec
     MUSTER_RERECORD ? seedsFrom(10_000, recorded) : seedsFrom(1_000 * Number(MUSTER_SEED), Number(MUSTER_ROUNDS))
   return await inFolder(async folder => {
     await record(play, pacemakerDriver(), seeds(pacemaker), path.join(folder, 'pacemaker'))
-    await record(play, musterDriver(packageRoot()), seeds(muster), path.join(folder, 'muster'))
+    const lines = await record(play, musterDriver(packageRoot()), seeds(muster), path.join(folder, 'muster'))
     if (MUSTER_RERECORD) pack(folder, name)
-    return await check(suite, folder)
+    const result = await check(suite, folder)
+    const played = result.played + 1
+    if (lines.length === 0) return { ...result, played, matched: result.matched + 1 }
+    return { ...result, played, failures: [...result.failures, { name: 'the traces', lines }] }
   })
 }
 

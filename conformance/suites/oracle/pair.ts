@@ -28,6 +28,8 @@ export class Pair {
   readonly #checkout: string
   #sides: readonly [ours: Side, theirs: Side] | undefined
   #builds = 0
+  /** The report on each closed cluster whose traces were not accepted. */
+  readonly rejections: string[] = []
 
   constructor(folder: string, checkout: string) {
     this.#folder = folder
@@ -59,7 +61,8 @@ export class Pair {
   }
 
   async close(): Promise<void> {
-    await Promise.all(this.#sides?.map(side => side.close()) ?? [])
+    const failures = (await Promise.all(this.#sides?.map(side => side.close()) ?? [])).flat()
+    if (failures.length > 0) this.rejections.push(failures.join('\n'))
     this.#sides = undefined
   }
 

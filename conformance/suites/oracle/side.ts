@@ -5,6 +5,7 @@ import { until } from '../../../src/launch/until.ts'
 import type { Exit } from '../../lab/command.ts'
 import type { Host } from '../../lab/hosts/host.ts'
 import { Lab } from '../../lab/hosts/lab.ts'
+import { closeAndRecheck } from '../../lab/hosts/recheck.ts'
 import type { Observation } from './compare.ts'
 import { type Driver, follow } from './driver.ts'
 import { type Report, readFailCounts, readReport } from './report.ts'
@@ -61,8 +62,9 @@ export class Side {
     if (!(await this.#settle(500))) throw new Error(`${this.#driver.stack.name} does not start in ${this.#lab.folder}`)
   }
 
-  close(): Promise<void> {
-    return this.#lab.close()
+  /** Returns the failures of the recheck of Muster's traces. */
+  close(): Promise<string[]> {
+    return closeAndRecheck(this.#lab)
   }
 
   /** Removes all faults and resources. Returns whether the cluster is as good as new. */

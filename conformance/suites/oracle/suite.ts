@@ -70,6 +70,7 @@ export async function oracle(): Promise<SuiteResult> {
   await inLabs(pairs, pairs.length, async pair => {
     await work(pair, settings, tally).catch((error: Error) => errors.push(error.message))
     await pair.close()
+    errors.push(...pair.rejections)
   })
   const result = resultOf(tally, settings, errors, await devices)
   if (result.failures.length > 0 || process.env.MUSTER_KEEP)
@@ -172,7 +173,7 @@ function resultOf(
     ],
     failures: [
       ...devices.failures,
-      ...errors.map(error => ({ name: 'a lab failed', lines: [error] })),
+      ...errors.map(error => ({ name: 'a lab failed', lines: error.split('\n') })),
       ...open.map(([kind, { difference }]) => ({
         name: `${kind} (MUSTER_SCENARIOS=${difference.scenario.seed} plays it again)`,
         lines: describe(difference),

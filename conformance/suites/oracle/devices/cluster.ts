@@ -3,6 +3,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Host } from '../../../lab/hosts/host.ts'
 import { Lab } from '../../../lab/hosts/lab.ts'
+import { closeAndRecheck } from '../../../lab/hosts/recheck.ts'
 import { type Driver, follow } from '../driver.ts'
 import { hostNames } from '../scenario.ts'
 import { type Outcome, readCall } from './compare.ts'
@@ -38,8 +39,9 @@ export class DeviceCluster {
     await this.#until('start', async host => (await stack.status(host))?.members.length === hostNames.length)
   }
 
-  close(): Promise<void> {
-    return this.#lab.close()
+  /** Returns the failures of the recheck of Muster's traces. */
+  close(): Promise<string[]> {
+    return closeAndRecheck(this.#lab)
   }
 
   async play(scenario: DeviceScenario): Promise<readonly Outcome[]> {

@@ -31,7 +31,8 @@ export async function playDevices(seeds: readonly number[], folder: string, chec
     } catch (error) {
       failures.push({ name: 'a lab with fence devices failed', lines: [(error as Error).message] })
     }
-    await cluster.close()
+    const lines = await cluster.close()
+    if (lines.length > 0) failures.push({ name: 'the traces with fence devices', lines })
   })
   const [ours = [], theirs = []] = outcomes.values()
   writeFileSync(path.join(folder, 'devices.json'), JSON.stringify({ scenarios, ours, theirs }))
