@@ -2,6 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { missingForNamespaces } from '../../lab/namespaces.ts'
+import { selected } from '../selection.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { clientScenarios } from './clients.ts'
 import { failoverTime } from './failover-time.ts'
@@ -23,13 +24,13 @@ const scenarios: Readonly<Record<string, Scenario>> = {
   failover_time: failoverTime,
 }
 
-/** Members of Muster beside boothd, booth's clients and Pacemaker. MUSTER_TICKETS selects scenarios by name. */
+/** Members of Muster beside boothd, booth's clients and Pacemaker. */
 export async function ticketsLive(): Promise<SuiteResult> {
-  const { MUSTER_NIGHTLY, MUSTER_TICKETS, MUSTER_LABS, MUSTER_KEEP } = process.env
+  const { MUSTER_LABS, MUSTER_KEEP } = process.env
   const missing = missingForNamespaces(...programs)
   if (missing !== undefined) return skipped(suite, missing)
-  const usual = Object.keys(scenarios).filter(name => MUSTER_NIGHTLY || !scenarios[name]?.nightly)
-  const names = MUSTER_TICKETS?.split(',') ?? usual
+  const usual = Object.keys(scenarios).filter(name => !scenarios[name]?.nightly)
+  const names = selected(Object.keys(scenarios), usual)
   const folder = mkdtempSync(path.join(tmpdir(), 'tickets-'))
   chmodSync(folder, 0o755)
   const failures: { name: string; lines: string[] }[] = []

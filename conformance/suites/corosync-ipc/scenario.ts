@@ -1,7 +1,7 @@
 import type { Ring, RingOptions } from './ring.ts'
 
 export interface Scenario {
-  /** For MUSTER_IPC. */
+  /** For MUSTER_SCENARIOS. */
   readonly name: string
   /** Runs only under MUSTER_NIGHTLY, or when it is named. */
   readonly nightly?: true

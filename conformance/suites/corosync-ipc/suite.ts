@@ -4,6 +4,7 @@ import path from 'node:path'
 import { Lab } from '../../lab/hosts/lab.ts'
 import { recheckCluster } from '../../lab/hosts/recheck.ts'
 import { storesFlushed } from '../../lab/recheck.ts'
+import { selectedOf } from '../selection.ts'
 import { cannotRun, inLabs, obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { cfg } from './cfg.ts'
@@ -37,17 +38,12 @@ interface Outcome {
   readonly told: string
 }
 
-/** Debian's programs for corosync, on Muster. MUSTER_IPC=NAME,… selects scenarios; `NAME*` stands for all that begin so. */
+/** Debian's programs for corosync, on Muster. */
 export async function corosyncIpc(): Promise<SuiteResult> {
-  const { CI, MUSTER_IPC, MUSTER_NIGHTLY, MUSTER_KEEP } = process.env
+  const { CI, MUSTER_KEEP } = process.env
   const obstacle = obstacleTo(packages)
   if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
-  const names = MUSTER_IPC?.split(',')
-  const unknown = names?.find(name => !scenarios.some(one => selects(name, one)))
-  if (unknown !== undefined)
-    return cannotRun(suite, `no scenario ${unknown}; there are ${scenarios.map(one => one.name).join(', ')}`)
-  const chosen = scenarios.filter(one => names?.some(name => selects(name, one)) ?? (MUSTER_NIGHTLY || !one.nightly))
-
+  const chosen = selectedOf(scenarios, one => !one.nightly)
   const folder = mkdtempSync(path.join(tmpdir(), `muster-${suite}-`))
   const outcomes = await inLabs(chosen, 3, one => play(one, folder))
   const failures = outcomes.filter(one => one.lines.length > 0).map(({ name, lines }) => ({ name, lines }))
@@ -56,10 +52,6 @@ export async function corosyncIpc(): Promise<SuiteResult> {
   else told.push(`journals, logs and traces are in ${folder}`)
   const looks = outcomes.reduce((sum, one) => sum + one.looks, 0)
   return { suite, matched: chosen.length - failures.length, played: chosen.length, looks, failures, leftOut: [], told }
-}
-
-function selects(name: string, scenario: Scenario): boolean {
-  return name.endsWith('*') ? scenario.name.startsWith(name.slice(0, -1)) : scenario.name === name
 }
 
 async function play({ name, run }: Scenario, folder: string): Promise<Outcome> {

@@ -10,6 +10,7 @@ import { command } from '../../lab/command.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { logSourcesIn } from '../posted/log-sources.ts'
+import { selected } from '../selection.ts'
 import { cannotRun, obstacleTo } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { type Checked, check, type Explain } from './check.ts'
@@ -40,14 +41,11 @@ export async function failovers(): Promise<SuiteResult> {
 /** The same from new runs. `MUSTER_RERECORD=1` replaces the recordings with them, and needs all. */
 export async function failoversLive(): Promise<SuiteResult> {
   const suite = 'failovers-live'
-  const { CI, MUSTER_NIGHTLY, MUSTER_RERECORD, MUSTER_STACKS, MUSTER_SCENARIOS, MUSTER_KEEP } = process.env
+  const { CI, MUSTER_NIGHTLY, MUSTER_RERECORD, MUSTER_STACKS, MUSTER_KEEP } = process.env
   const obstacle = obstacleTo({ python3: '/usr/bin/python3', bsdutils: '/usr/bin/logger' })
   if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
   const all = Boolean(MUSTER_NIGHTLY || MUSTER_RERECORD)
-  const chosen = MUSTER_SCENARIOS?.split(',') ?? (all ? Object.keys(faults) : ['hanging-stop'])
-  const unknown = chosen.find(name => !Object.hasOwn(faults, name))
-  if (unknown !== undefined)
-    return cannotRun(suite, `no scenario ${unknown}; there are ${Object.keys(faults).join(', ')}`)
+  const chosen = selected(Object.keys(faults), all ? undefined : ['hanging-stop'])
   const names = (MUSTER_STACKS ?? (all ? 'pacemaker,muster' : 'muster')).split(',')
   const stacks = [pacemaker, muster('muster', packageRoot())].filter(({ name }) => names.includes(name))
   const folder = mkdtempSync(path.join(tmpdir(), `muster-${suite}-`))

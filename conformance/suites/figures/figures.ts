@@ -7,6 +7,7 @@ import { Lab } from '../../lab/hosts/lab.ts'
 import { muster } from '../../lab/hosts/muster.ts'
 import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { firstCib, type Stack } from '../../lab/hosts/stack.ts'
+import { selected } from '../selection.ts'
 import { Cluster } from '../services/cluster.ts'
 import { idle, large, type Report, type Row, start } from './rows.ts'
 import { installAgents, workload } from './workload.ts'
@@ -14,14 +15,13 @@ import { installAgents, workload } from './workload.ts'
 const rows: Readonly<Record<string, Row>> = { idle, start, large }
 
 /**
- * Benchmarks Muster and then the installed corosync and Pacemaker on three lab hosts, and needs root. MUSTER_ROWS and MUSTER_STACKS
+ * Benchmarks Muster and then the installed corosync and Pacemaker on three lab hosts, and needs root. MUSTER_SCENARIOS and MUSTER_STACKS
  * select benchmarks and stacks. Pacemaker runs the row `large` only if MUSTER_STACKS names it.
  */
 export async function benchBesidePacemaker(line: (what: string, value: string) => void): Promise<void> {
   const chosen = process.env.MUSTER_STACKS?.split(',')
-  for (const name of process.env.MUSTER_ROWS?.split(',') ?? Object.keys(rows)) {
-    const row = rows[name]
-    if (!row) throw new Error(`MUSTER_ROWS: there is no row ${name}; there are ${Object.keys(rows).join(', ')}`)
+  for (const name of selected(Object.keys(rows))) {
+    const row = rows[name] as Row
     const kinds = chosen ?? (row === large ? ['muster'] : ['muster', 'pacemaker'])
     const ours = new Map<string, number>()
     for (const stack of [withoutTrace(), pacemaker].filter(one => kinds.includes(one.kind)))

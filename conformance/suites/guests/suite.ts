@@ -1,6 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { buildImage, Guests, obstacleToGuests } from '../../lab/guests/lab.ts'
+import { selectedOf } from '../selection.ts'
 import { cannotRun } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { packageScenarios } from './debian-package.ts'
@@ -34,15 +35,12 @@ const scenarios: readonly Scenario[] = [
 export async function guests(): Promise<SuiteResult> {
   const obstacle = obstacleToGuests()
   if (obstacle !== undefined) return skipped(suite, obstacle)
-  const all = scenarios.map(one => one.name)
-  const names = process.env.MUSTER_SCENARIOS?.split(',') ?? all
-  const unknown = names.find(name => !all.includes(name))
-  if (unknown !== undefined) return cannotRun(suite, `no scenario ${unknown}; there are ${all.join(', ')}`)
+  const chosen = selectedOf(scenarios)
   const image = process.env.MUSTER_IMAGE === 'keep' ? undefined : await buildImage()
   if (image?.ok === false) return cannotRun(suite, `the image was not built: ${image.output.slice(-2000)}`)
 
   const outcomes: Outcome[] = []
-  for (const one of scenarios) if (names.includes(one.name)) outcomes.push(await play(one))
+  for (const one of chosen) outcomes.push(await play(one))
   const failures = outcomes.flatMap(({ name, failure }) => (failure ? [{ name, lines: failure.split('\n') }] : []))
   return {
     suite,

@@ -7,6 +7,7 @@ import { promisify } from 'node:util'
 import { loadLibqb } from '../../../src/runtime/ipc/libqb.ts'
 import { addNamespace, missingForNamespaces, namespaceName, removeNamespace } from '../../lab/namespaces.ts'
 import { recheckStores } from '../../lab/recheck.ts'
+import { selected } from '../selection.ts'
 import { cannotRun } from '../services/lab-suite.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { TestCluster } from './cluster.ts'
@@ -30,9 +31,9 @@ interface Outcome {
   readonly told: string
 }
 
-/** No client can starve the ring, or make a daemon grow. MUSTER_LISTENERS=NAME,… selects listeners; MUSTER_BURST is in ms. */
+/** No client can starve the ring, or make a daemon grow. MUSTER_BURST is in ms. */
 export async function listenersLive(): Promise<SuiteResult> {
-  const { CI, MUSTER_LISTENERS, MUSTER_NIGHTLY, MUSTER_SEED = '1' } = process.env
+  const { CI, MUSTER_NIGHTLY, MUSTER_SEED = '1' } = process.env
   const obstacle =
     missingForNamespaces('openssl') ??
     (await loadLibqb().then(
@@ -40,7 +41,7 @@ export async function listenersLive(): Promise<SuiteResult> {
       (error: Error) => error.message,
     ))
   if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
-  const chosen = listeners.filter(one => MUSTER_LISTENERS?.split(',').includes(one) ?? true)
+  const chosen = listeners.filter(one => selected(listeners).includes(one))
   const folder = mkdtempSync(path.join(tmpdir(), `muster-${suite}-`))
   // In nightly runs a burst outlasts the token timeout, the ticket's lease and the listeners' own timeouts.
   const run = {

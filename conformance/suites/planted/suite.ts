@@ -7,7 +7,8 @@ import type { Judgement } from '../../checker/traces/judgement.ts'
 import { report } from '../../checker/traces/report.ts'
 import { exitOnSignals } from '../../lab/hosts/lab.ts'
 import { judge } from '../../lab/judge.ts'
-import { cannotRun, inLabs } from '../services/lab-suite.ts'
+import { selected } from '../selection.ts'
+import { inLabs } from '../services/lab-suite.ts'
 import type { SuiteResult } from '../suite.ts'
 import { faults, figures, type PlantedFault } from './faults.ts'
 import { patchedCopy } from './patched-copy.ts'
@@ -37,11 +38,9 @@ const controlMs = 4000
 
 /** Plants faults in the runtime of real processes, whose traces have to show them. Each workload also runs without one, as a control. */
 export async function planted(): Promise<SuiteResult> {
-  const { MUSTER_NIGHTLY, MUSTER_SCENARIOS, MUSTER_KEEP, MUSTER_VERBOSE } = process.env
+  const { MUSTER_KEEP, MUSTER_VERBOSE } = process.env
   const all = [...Object.keys(workloads), ...Object.keys(faults)]
-  const names = MUSTER_SCENARIOS?.split(',') ?? (MUSTER_NIGHTLY ? all : sample)
-  const unknown = names.find(name => !all.includes(name))
-  if (unknown !== undefined) return cannotRun(suite, `no scenario ${unknown}; there are ${all.join(', ')}`)
+  const names = selected(all, sample)
   exitOnSignals()
   const folder = mkdtempSync(path.join(tmpdir(), `muster-${suite}-`))
   const outcomes = await inLabs(names, 2, async name => {

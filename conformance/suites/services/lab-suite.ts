@@ -8,6 +8,7 @@ import { pacemaker } from '../../lab/hosts/pacemaker.ts'
 import { chosenRelease, obstacleToRelease } from '../../lab/hosts/release.ts'
 import type { Stack } from '../../lab/hosts/stack.ts'
 import { missingForNamespaces } from '../../lab/namespaces.ts'
+import { selected } from '../selection.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { type Outcome, play, type Run } from './play.ts'
 import type { Compared, Scenario } from './scenario.ts'
@@ -45,7 +46,7 @@ const packages: Readonly<Record<string, string>> = {
 /** Runs the scenarios that the environment selects, each in a lab of its own. */
 export async function labSuite(given: LabSuite): Promise<SuiteResult> {
   const { suite, defaultScenarios, nightlyStacks } = given
-  const { CI, MUSTER_NIGHTLY, MUSTER_STACKS, MUSTER_SCENARIOS, MUSTER_KEEP } = process.env
+  const { CI, MUSTER_NIGHTLY, MUSTER_STACKS, MUSTER_KEEP } = process.env
   const obstacle = obstacleTo(given.packages)
   if (obstacle !== undefined) return (CI ? cannotRun : skipped)(suite, obstacle)
 
@@ -54,7 +55,7 @@ export async function labSuite(given: LabSuite): Promise<SuiteResult> {
     const stacks = (MUSTER_STACKS ?? (MUSTER_NIGHTLY ? nightlyStacks : 'muster'))
       .split(',')
       .map(name => stackOf(name, given))
-    runs = planOf(given, stacks, (MUSTER_SCENARIOS ?? (MUSTER_NIGHTLY ? 'all' : defaultScenarios)).split(','))
+    runs = planOf(given, stacks, defaultScenarios.split(','))
   } catch (error) {
     return cannotRun(suite, (error as Error).message)
   }
@@ -92,7 +93,7 @@ export function obstacleTo(more: typeof packages = {}): string | undefined {
     : (missingForNamespaces('unshare', 'nsenter', 'setpriv') ?? obstacleToRelease(chosenRelease))
 }
 
-function planOf({ scenarios, compared }: LabSuite, stacks: readonly Stack[], names: readonly string[]): readonly Run[] {
+function planOf({ scenarios, compared }: LabSuite, stacks: readonly Stack[], usual: readonly string[]): readonly Run[] {
   const all: Run[] = [
     ...compared.flatMap(one =>
       [...new Set([...stacks, pacemaker])].map(stack => ({ scenario: one.on(stack), nodes: 3, stack })),
@@ -101,12 +102,9 @@ function planOf({ scenarios, compared }: LabSuite, stacks: readonly Stack[], nam
       (scenario.nodes ?? [3, 2]).flatMap(nodes => stacks.map(stack => ({ scenario, nodes, stack }))),
     ),
   ]
-  const selects = (name: string, { scenario, nodes }: Run): boolean =>
-    ['all', scenario.name, `${scenario.name}/${nodes}`].includes(name)
-  const unknown = names.find(name => !all.some(run => selects(name, run)))
-  if (unknown !== undefined)
-    throw new Error(`no scenario ${unknown}; there are ${[...new Set(all.map(run => run.scenario.name))].join(', ')}`)
-  return all.filter(run => names.some(name => selects(name, run)))
+  const namesOf = ({ scenario, nodes }: Run): string[] => ['all', scenario.name, `${scenario.name}/${nodes}`]
+  const names = selected(all.flatMap(namesOf), usual)
+  return all.filter(run => namesOf(run).some(name => names.includes(name)))
 }
 
 function stackOf(name: string, { hidesPacemaker, musterOf = muster }: LabSuite): Stack {

@@ -9,6 +9,7 @@ import { shippedSpec, simulatedMutants } from '../../../src/simulate/cluster/spe
 import { createSteering, type Lineage } from '../../../src/simulate/cluster/steering.ts'
 import type { Scheduled } from '../../../src/simulate/cluster/variants.ts'
 import type { Violation } from '../../../src/simulate/cluster/world.ts'
+import { selectedOf } from '../selection.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { type Compiler, createCompiler, type FaultyProgram } from './faulty-program.ts'
 import { knownFaults } from './known-faults.ts'
@@ -28,14 +29,14 @@ const runsPerProgram = 100
  * with that mutant alone, and none with the shipped specs.
  *
  * MUSTER_CAP limits the CPU seconds for which a mutant is sought, and so those of the whole suite. MUSTER_SEED selects the range of
- * seeds, and MUSTER_MUTANTS selects other mutants than `knownFaults`.
+ * seeds, and MUSTER_SCENARIOS selects other mutants than `knownFaults`.
  */
 export async function simulationMutants(): Promise<SuiteResult> {
-  const { MUSTER_MUTANTS, MUSTER_NIGHTLY, MUSTER_VERBOSE, MUSTER_SEED = 1, MUSTER_CAP = 3600 } = process.env
-  const names = MUSTER_MUTANTS?.split(',')
-  if (!names && !MUSTER_NIGHTLY) return skipped(suite, 'set MUSTER_NIGHTLY, or MUSTER_MUTANTS=NAME,…')
+  const { MUSTER_SCENARIOS, MUSTER_NIGHTLY, MUSTER_VERBOSE, MUSTER_SEED = 1, MUSTER_CAP = 3600 } = process.env
+  if (!MUSTER_SCENARIOS && !MUSTER_NIGHTLY) return skipped(suite, 'set MUSTER_NIGHTLY, or MUSTER_SCENARIOS=NAME,…')
   compileBriefly()
-  const mutants = (await simulatedMutants()).filter(one => (names ?? knownFaults).includes(one.name))
+  const all = await simulatedMutants()
+  const mutants = MUSTER_SCENARIOS ? selectedOf(all) : all.filter(one => knownFaults.includes(one.name))
   const told: string[] = []
   const tell = (line: string): void => {
     told.push(line)

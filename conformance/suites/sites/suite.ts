@@ -6,12 +6,13 @@ import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { recheckSites } from '../../lab/hosts/recheck.ts'
 import { missingForNamespaces } from '../../lab/namespaces.ts'
 import { storesFlushed } from '../../lab/recheck.ts'
+import { selected } from '../selection.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { scenarios } from './scenarios.ts'
 import { Sites } from './sites.ts'
 
 const suite = 'sites'
-/** The scenarios that run without MUSTER_NIGHTLY or MUSTER_SITES. */
+/** The scenarios that run without MUSTER_NIGHTLY or MUSTER_SCENARIOS. */
 const defaultScenarios = ['member_moves', 'documented', 'shutdown', 'pause', 'reboot', 'node_dies', 'cut_while_busy']
 
 interface Outcome {
@@ -23,10 +24,10 @@ interface Outcome {
 
 /** A service that depends on a ticket, at two sites under faults, watched by an observer outside both. */
 export async function sites(): Promise<SuiteResult> {
-  const { MUSTER_NIGHTLY, MUSTER_SITES, MUSTER_LABS, MUSTER_KEEP } = process.env
+  const { MUSTER_LABS, MUSTER_KEEP } = process.env
   const missing = missingForNamespaces('nft', 'corosync', 'pacemakerd', 'crm_ticket', 'redis-server', 'openssl', 'pcs')
   if (missing !== undefined) return skipped(suite, missing)
-  const names = MUSTER_SITES?.split(',') ?? (MUSTER_NIGHTLY ? Object.keys(scenarios) : defaultScenarios)
+  const names = selected(Object.keys(scenarios), defaultScenarios)
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-sites-'))
   const outcomes: Outcome[] = []
   const queue = names.values()

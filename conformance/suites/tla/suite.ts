@@ -9,6 +9,7 @@ import {
   packageRoot,
   readSources,
 } from '../../../src/spec-loader/load.ts'
+import { selected } from '../selection.ts'
 import { type SuiteResult, skipped } from '../suite.ts'
 import { compareModel } from './compare.ts'
 import { checkSteps, translatable } from './steps.ts'
@@ -18,8 +19,6 @@ import { smallWorlds } from './worlds.ts'
 
 /** TLC needs minutes for more states than this, so larger models are compared through smaller variants. */
 const most = Number(process.env.MUSTER_TLC_STATES ?? 80_000)
-/** A regular expression that selects models and machines by name. */
-const only = new RegExp(process.env.MUSTER_TLC_MODELS ?? '')
 /** The seed and number of the random walks of each machine. */
 const walks = { seed: 7, count: 150 }
 
@@ -52,6 +51,10 @@ export async function tla(): Promise<SuiteResult> {
   return { suite, played, matched: played - failures.length, looks, failures, leftOut }
 }
 
+function isSelected(program: TProgram, name: string): boolean {
+  return selected([...modelsOf(program).keys(), ...machinesOf(program).keys()]).includes(name)
+}
+
 interface Played {
   readonly played: number
   readonly looks: number
@@ -60,7 +63,7 @@ interface Played {
 async function compareModels(program: TProgram, failures: Failure[], leftOut: LeftOut[]): Promise<Played> {
   const machineOf = await linkMachines(program)
   let [played, looks] = [0, 0]
-  for (const [name, model] of [...modelsOf(program)].filter(([name]) => only.test(name))) {
+  for (const [name, model] of [...modelsOf(program)].filter(([name]) => isSelected(program, name))) {
     const began = Date.now()
     const result = await compareModel(model, program, machineOf, most)
     if (process.env.MUSTER_VERBOSE) {
@@ -81,7 +84,7 @@ async function compareModels(program: TProgram, failures: Failure[], leftOut: Le
 
 function compareMachines(program: TProgram, failures: Failure[], leftOut: LeftOut[]): Played {
   let [played, looks] = [0, 0]
-  for (const [name, machine] of [...machinesOf(program)].filter(([name]) => only.test(name))) {
+  for (const [name, machine] of [...machinesOf(program)].filter(([name]) => isSelected(program, name))) {
     const { kept, error, refused } = checkSteps(machine, program, walks.seed, walks.count)
     if (refused !== undefined) {
       leftOut.push({ name: `steps of ${name}`, reason: `not in TLA+: ${refused}` })
