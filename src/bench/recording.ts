@@ -66,6 +66,8 @@ function withCluster<T>(record: string, work: (cluster: Cluster) => Promise<T>):
       return await work({ nodes, segments, logged })
     } finally {
       await Promise.all(nodes.map(one => one.kill()))
+      // Agents outlive a killed node, and write into its folder.
+      await sleep(2000)
     }
   })
 }
