@@ -36,6 +36,16 @@ describe('the package', () => {
     expect(missing).toEqual([])
   })
 
+  test('depends on exactly the packages that its modules import', () => {
+    const { dependencies, optionalDependencies } = JSON.parse(text('package.json'))
+    const imports =
+      /(?:^(?:import|export) .* from |\b(?:import|require|createRequire\([\w.]+\))\()['"]((?:@[\w-]+\/)?\w[\w-]*)['"/]/gm
+    const imported = [...packed]
+      .filter(file => /^dist\/.*\.js$/.test(file))
+      .flatMap(file => [...text(file).matchAll(imports)].map(found => found[1]))
+    expect([...new Set(imported)].sort()).toEqual(Object.keys({ ...dependencies, ...optionalDependencies }).sort())
+  })
+
   test('holds the examples that its pages name', () => {
     // The pages on projects name the files of a project.
     const pages = [...packed].filter(file => file.endsWith('.md') && !file.startsWith('src/docs/write/'))

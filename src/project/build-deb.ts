@@ -4,7 +4,9 @@ import { buildDeb } from './deb.ts'
 
 // `npm run deb`.
 try {
-  process.stdout.write(`wrote ${buildDeb(path.join(packageRoot(), 'dist'))}\n`)
+  process.stdout.write(
+    `wrote ${buildDeb(path.join(packageRoot(), 'dist'))}, which contains Node ${process.versions.node}\n`,
+  )
 } catch (error) {
   process.stderr.write(`cannot build the Debian package: ${(error as Error).message}\n`)
   process.exitCode = 1
