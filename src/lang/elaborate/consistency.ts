@@ -8,19 +8,30 @@ import { show } from './types.ts'
 /** The effective clause of each kind, with the scope in which it was written. */
 export type Written = ReadonlyMap<string, { readonly clause: WorldClause; readonly scope: Scope }>
 
+type World = Omit<TWorld, 'operators'>
+/** Reports an error at the clause of this kind, if one was written. */
+type Refuse = (kind: string, message: string, hint?: string) => void
+
 /** Rejects combinations of world clauses that would have no effect or would block the world. */
-export function refuseInconsistentWorld(world: Omit<TWorld, 'operators'>, written: Written): void {
-  const { clocks, delay, transport } = world
-  const refuse = (kind: string, message: string, hint?: string) => {
+export function refuseInconsistentWorld(world: World, written: Written): void {
+  const refuse: Refuse = (kind, message, hint) => {
     const at = written.get(kind)
     if (at) report(at.scope, 'MU070', at.clause.span, message, hint)
   }
+  checkClocks(world, refuse)
+  checkLinks(world, refuse)
+  if (world.running && world.faults.faults !== Number.POSITIVE_INFINITY)
+    refuse('faults', 'a simulation needs a separate budget for each kind of fault')
+  checkViews(world, refuse)
+}
+
+function checkClocks(world: World, refuse: Refuse): void {
+  const { clocks, running, transport } = world
   if (clocks && clocks.tick === 0) refuse('clocks', 'a tick must be longer than 0')
   if (clocks && (clocks.per === 0 || clocks.drift >= clocks.per))
     refuse('clocks', 'clock drift must be less than one', '`drift 1 in 10`')
   if (clocks && world.timersEarly !== Number.POSITIVE_INFINITY)
     refuse('timersEarly', 'with timed clocks a timer fires when it expires', 'remove this clause')
-  const { running } = world
   if (running && transport !== 'datagram') refuse('clocks', 'running clocks require datagram links', '`links datagram`')
   if (running && running.least > running.most) refuse('clocks', 'the minimum time between faults exceeds the maximum')
   const unbounded = Object.entries(world.faults).find(
@@ -29,6 +40,10 @@ export function refuseInconsistentWorld(world: Omit<TWorld, 'operators'>, writte
   if (running && unbounded) refuse(unbounded[0], 'a simulation needs a bound on this fault', `\`${unbounded[0]} <= 3\``)
   if (running && (world.lossy === Number.POSITIVE_INFINITY || world.duplicating === Number.POSITIVE_INFINITY))
     refuse('links', 'a simulation needs a bound on this fault', '`lossy <= 100`')
+}
+
+function checkLinks(world: World, refuse: Refuse): void {
+  const { clocks, delay, running, transport } = world
   if (delay && !clocks && !running) refuse('links', 'a delay requires clocks', '`clocks timed, tick 1s`')
   if (delay && world.duplicating === Number.POSITIVE_INFINITY)
     refuse('links', 'unbounded duplication cannot meet a delay bound', 'bound it: `duplicating <= 1`')
@@ -43,8 +58,10 @@ export function refuseInconsistentWorld(world: Omit<TWorld, 'operators'>, writte
   if (world.notice && transport !== 'stream') refuse('links', 'only a stream is a connection that can break')
   if (world.oneOrder && (transport !== 'stream' || clocks || running))
     refuse('links', '`one order` is only for streams without clocks')
-  if (running && world.faults.faults !== Number.POSITIVE_INFINITY)
-    refuse('faults', 'a simulation needs a separate budget for each kind of fault')
+}
+
+function checkViews(world: World, refuse: Refuse): void {
+  const { transport } = world
   if (world.initially && transport === 'views') refuse('initially', '`initially` cannot be combined with `views`')
   if (transport === 'views' && world.kills)
     refuse('crashes', '`kills` cannot be combined with `views`', 'use `crashes`, `restarts` and `abandoned`')

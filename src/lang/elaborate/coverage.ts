@@ -17,33 +17,13 @@ export function coverage(
   ignores: readonly Part<'ignores'>[],
   phases: readonly string[],
 ): TIgnore[] {
-  const machine = scope.machine as MachineScope
-  const nameOf = (input: Ident): string => (/^[A-Z]/.test(input.text) ? input.text : memberName(scope, input))
-  const phasesOf = (part: Part<'ignores'>): string[] => part.phases.map(one => memberName(scope, one))
-  const shapes = new Map<string, { input: TIgnore['input']; shape: RecordShape }>()
-  for (const one of handlers)
-    if (one.shape && one.input !== 'start' && one.input !== 'crash')
-      shapes.set(one.shape.name, { input: one.input, shape: one.shape })
-  for (const ident of ignores.flatMap(part => part.inputs)) {
-    const timer = machine.timers.get(nameOf(ident))
-    const record = timer ? undefined : recordNamed(scopeAt(scope, ident.span).module, ident.text)
-    if (ident.text === 'any' || shapes.has(nameOf(ident))) continue
-    if (timer) shapes.set(timer.shape.name, { input: 'timer', shape: timer.shape })
-    else if (record?.sort === 'message' || record?.sort === 'signal')
-      shapes.set(ident.text, { input: record.sort, shape: record.shape })
-    else
-      report(
-        scope,
-        'MU049',
-        ident.span,
-        `there is no message, signal or timer \`${ident.text}\` here`,
-        nameHint(scope, ident.text, [...shapes.keys(), ...machine.timers.keys(), ...scope.module.visible.keys()]),
-      )
-  }
-  for (const [name, timer] of machine.timers)
-    if (!shapes.has(name)) shapes.set(name, { input: 'timer', shape: timer.shape })
+  const shapes = inputsOf(scope, handlers, ignores)
   const all = phases.length > 0 ? phases : ['']
+  const phasesOf = (part: Part<'ignores'>): readonly string[] =>
+    part.phases.length > 0 ? part.phases.map(one => memberName(scope, one)) : all
   const taken = new Map<string, MachinePart['span']>()
+  const uncovered = (name: string, of: readonly string[]): string[] =>
+    of.filter(phase => !taken.has(`${name} in ${phase}`))
   const take = (name: string, of: readonly string[], span: MachinePart['span']): void => {
     for (const phase of of.length > 0 ? of : all) {
       const id = `${name} in ${phase}`
@@ -62,37 +42,83 @@ export function coverage(
   for (const one of handlers) take(one.shape?.name ?? one.input, one.phases, one.span)
   const made: TIgnore[] = []
   for (const part of ignores) {
-    const of = part.phases.length > 0 ? phasesOf(part) : all
-    for (const phase of part.phases)
-      if (!phases.includes(memberName(scope, phase)))
-        report(scope, 'MU045', phase.span, `there is no phase \`${phase.text}\``, didYouMean(phase.text, phases))
+    const of = phasesOf(part)
+    refuseUnknownPhases(scope, part.phases, phases)
     for (const ident of part.inputs) {
-      const found = shapes.get(nameOf(ident))
+      const found = shapes.get(inputName(scope, ident))
       if (!found) continue
-      take(nameOf(ident), of, ident.span)
+      take(inputName(scope, ident), of, ident.span)
       made.push({ span: part.span, ...found, phases: phases.length > 0 ? of : [], reason: part.reason })
     }
   }
   for (const part of ignores.filter(one => one.inputs.some(ident => ident.text === 'any')))
     for (const [name, found] of shapes) {
-      const of = (part.phases.length > 0 ? phasesOf(part) : all).filter(phase => !taken.has(`${name} in ${phase}`))
+      const of = uncovered(name, phasesOf(part))
       if (of.length === 0) continue
       for (const phase of of) taken.set(`${name} in ${phase}`, part.span)
       made.push({ span: part.span, ...found, phases: phases.length > 0 ? of : [], reason: part.reason })
     }
-  if (decl.kind === 'machine')
-    for (const name of shapes.keys()) {
-      const gaps = all.filter(phase => !taken.has(`${name} in ${phase}`))
-      if (gaps.length > 0)
-        report(
-          scope,
-          'MU052',
-          decl.name.span,
-          `\`${name}\` is not handled${gaps[0] ? ` in ${gaps.join(', ')}` : ''}`,
-          `add \`on ${name} …\` or \`ignore ${name} … because "…"\``,
-        )
-    }
+  if (decl.kind === 'machine') for (const name of shapes.keys()) refuseGaps(scope, decl, name, uncovered(name, all))
   return made
+}
+
+interface Input {
+  readonly input: TIgnore['input']
+  readonly shape: RecordShape
+}
+
+/** The inputs of a machine by name: its timers, and the messages and signals that it handles or ignores in any phase. */
+function inputsOf(
+  scope: Scope,
+  handlers: readonly THandler[],
+  ignores: readonly Part<'ignores'>[],
+): Map<string, Input> {
+  const machine = scope.machine as MachineScope
+  const shapes = new Map<string, Input>()
+  for (const one of handlers)
+    if (one.shape && one.input !== 'start' && one.input !== 'crash')
+      shapes.set(one.shape.name, { input: one.input, shape: one.shape })
+  for (const ident of ignores.flatMap(part => part.inputs)) {
+    const timer = machine.timers.get(inputName(scope, ident))
+    const record = timer ? undefined : recordNamed(scopeAt(scope, ident.span).module, ident.text)
+    if (ident.text === 'any' || shapes.has(inputName(scope, ident))) continue
+    if (timer) shapes.set(timer.shape.name, { input: 'timer', shape: timer.shape })
+    else if (record?.sort === 'message' || record?.sort === 'signal')
+      shapes.set(ident.text, { input: record.sort, shape: record.shape })
+    else
+      report(
+        scope,
+        'MU049',
+        ident.span,
+        `there is no message, signal or timer \`${ident.text}\` here`,
+        nameHint(scope, ident.text, [...shapes.keys(), ...machine.timers.keys(), ...scope.module.visible.keys()]),
+      )
+  }
+  for (const [name, timer] of machine.timers)
+    if (!shapes.has(name)) shapes.set(name, { input: 'timer', shape: timer.shape })
+  return shapes
+}
+
+/** Resolves the name after `on` or `ignore`. Timers are members of the machine, unlike messages and signals. */
+export function inputName(scope: Scope, input: Ident): string {
+  return /^[A-Z]/.test(input.text) ? input.text : memberName(scope, input)
+}
+
+export function refuseUnknownPhases(scope: Scope, written: readonly Ident[], phases: readonly string[]): void {
+  for (const phase of written)
+    if (!phases.includes(memberName(scope, phase)))
+      report(scope, 'MU045', phase.span, `there is no phase \`${phase.text}\``, didYouMean(phase.text, phases))
+}
+
+function refuseGaps(scope: Scope, decl: MachineDecl, name: string, gaps: readonly string[]): void {
+  if (gaps.length > 0)
+    report(
+      scope,
+      'MU052',
+      decl.name.span,
+      `\`${name}\` is not handled${gaps[0] ? ` in ${gaps.join(', ')}` : ''}`,
+      `add \`on ${name} …\` or \`ignore ${name} … because "…"\``,
+    )
 }
 
 export function warnUnused(scope: Scope, machine: MachineScope, decl: MachineDecl | MonitorDecl): void {

@@ -6,12 +6,11 @@ import type { Slot, TExpr, TGenerator, TRange, Type } from '../typed.ts'
 import { builtins, callBuiltin, isBuiltin } from './builtins.ts'
 import { bind, didYouMean, failed, report, type Scope } from './context.ts'
 import { mismatchHint } from './hints.ts'
-import { binaryExpr } from './operators.ts'
+import { binaryExpr, indexExpr, isExpr, unaryExpr, withExpr } from './operators.ts'
 import { sortKey } from './ordered.ts'
-import { elaborateMatch, elaboratePattern } from './patterns.ts'
+import { elaborateMatch } from './patterns.ts'
 import { callExpr, dotExpr, nameExpr, upperExpr } from './references.ts'
 import { refuseRepeatedNames, refuseRepeats, sourceOf } from './repeats.ts'
-import { named } from './source-names.ts'
 import { conditionalAsMatch } from './sugar.ts'
 import {
   bool,
@@ -31,6 +30,8 @@ import {
   unknown,
 } from './types.ts'
 
+export type ExprOfKind<K extends Expr['kind']> = Extract<Expr, { kind: K }>
+
 /** Checks an expression against an expected type, and reports a mismatch. */
 export function exprOf(scope: Scope, expr: Expr, wanted: Type, what = 'this'): TExpr {
   const made = infer(scope, expr, wanted)
@@ -44,12 +45,8 @@ export function exprOf(scope: Scope, expr: Expr, wanted: Type, what = 'this'): T
 export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
   const { span } = expr
   switch (expr.kind) {
-    case 'number': {
-      const type = wanted?.kind === 'node' ? nodeId : wanted?.kind === 'int' ? wanted : int
-      if (type.kind === 'int' && (expr.value < (type.min ?? -Infinity) || expr.value > (type.max ?? Infinity)))
-        report(scope, 'MU030', span, `${expr.value} is not within ${show(type)}`)
-      return { kind: 'literal', value: expr.value, type, span }
-    }
+    case 'number':
+      return numberLiteral(scope, expr, wanted)
     case 'float':
       return { kind: 'literal', value: Math.fround(expr.value), type: float32, span }
     case 'duration':
@@ -71,44 +68,14 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
       return upperExpr(scope, expr.name, expr.args, span, wanted)
     case 'call':
       return callExpr(scope, expr)
-    case 'aggregate': {
-      const made = generated(scope, expr.gen, inner => infer(inner, expr.item))
-      const list: TExpr = { kind: 'listOf', item: made.item, gen: made.gen, type: listOf(made.item.type), span }
-      if (isBuiltin(expr.name.text)) return callBuiltin(scope, expr.name, [list], span)
-      const { text: name } = expr.name
-      report(
-        scope,
-        'MU020',
-        expr.name.span,
-        `there is no built-in function \`${name}\``,
-        foreignFunction(name) ?? didYouMean(name, builtins),
-      )
-      return failed(span)
-    }
-    case 'unary': {
-      if (expr.op === 'not') return { kind: 'not', operand: exprOf(scope, expr.operand, bool), type: bool, span }
-      const operand = infer(scope, expr.operand, wanted?.kind === 'int' ? int : wanted)
-      if (operand.kind === 'literal' && typeof operand.value === 'number')
-        return { ...operand, value: -operand.value, span }
-      if (!['int', 'float32', 'duration'].includes(operand.type.kind) && !isUnknown(operand.type))
-        report(scope, 'MU031', span, `cannot negate ${show(operand.type)}`)
-      return { kind: 'negate', operand, type: operand.type.kind === 'int' ? int : operand.type, span }
-    }
+    case 'aggregate':
+      return aggregateCall(scope, expr)
+    case 'unary':
+      return unaryExpr(scope, expr, wanted)
     case 'binary':
       return binaryExpr(scope, expr, wanted)
-    case 'is': {
-      const subject = infer(scope, expr.subject)
-      const { pattern, scope: inner } = elaboratePattern(scope, expr.pattern, subject.type)
-      if (inner.locals.size !== scope.locals.size)
-        report(
-          scope,
-          'MU038',
-          expr.pattern.span,
-          '`is` binds names only at the beginning of the condition of `if` or `when`',
-          'use `_`, or `match`',
-        )
-      return { kind: 'is', subject, pattern, type: bool, span }
-    }
+    case 'is':
+      return isExpr(scope, expr)
     case 'ifx': {
       const match = conditionalAsMatch(expr)
       if (match) return elaborateMatch(scope, match, wanted)
@@ -127,123 +94,19 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
         span,
       }
     }
-    case 'with': {
-      const base = infer(scope, expr.base)
-      if (base.type.kind !== 'record') {
-        if (!isUnknown(base.type)) report(scope, 'MU032', span, `\`with\` changes a record; this is ${show(base.type)}`)
-        return failed(span)
-      }
-      const shape = base.type
-      refuseRepeats(
-        scope,
-        expr.fields.map(({ name, value }) => ({
-          name: `the field \`${named(scope, shape.fields, name)?.name ?? name.text}\``,
-          span: name.span,
-          value: sourceOf(scope, value),
-        })),
-      )
-      const fields = expr.fields.map(field => {
-        const found = named(scope, shape.fields, field.name)
-        if (!found)
-          report(
-            scope,
-            'MU033',
-            field.name.span,
-            `${show(shape)} has no field \`${field.name.text}\``,
-            didYouMean(
-              field.name.text,
-              shape.fields.map(one => one.name),
-            ),
-          )
-        return {
-          name: found?.name ?? field.name.text,
-          value: exprOf(scope, field.value, found?.shape ?? unknown, `\`${field.name.text}\``),
-        }
-      })
-      return { kind: 'with', base, shape, fields, type: shape, span }
-    }
+    case 'with':
+      return withExpr(scope, expr)
     case 'dot':
       return dotExpr(scope, expr)
-    case 'index': {
-      const base = infer(scope, expr.base)
-      if (base.type.kind === 'map')
-        return { kind: 'index', base, key: exprOf(scope, expr.key, base.type.key, 'the key'), type: base.type.of, span }
-      if (base.type.kind === 'list')
-        return { kind: 'index', base, key: exprOf(scope, expr.key, int, 'the index'), type: base.type.of, span }
-      if (!isUnknown(base.type))
-        report(scope, 'MU032', span, `only maps and lists have \`[…]\`; this is ${show(base.type)}`)
-      return failed(span)
-    }
+    case 'index':
+      return indexExpr(scope, expr)
     case 'empty':
-      if (wanted?.kind === 'map') return { kind: 'map', pairs: [], type: wanted, span }
-      if (wanted?.kind === 'set') return { kind: 'set', items: [], type: wanted, span }
-      if (!wanted || !isUnknown(wanted))
-        report(
-          scope,
-          'MU034',
-          span,
-          'cannot infer the type of this empty collection',
-          'give the name a type: `var x: set<Node> = {}`',
-        )
-      return failed(span)
+      return emptyLiteral(scope, expr, wanted)
     case 'set':
-    case 'list': {
-      const of = wanted && wanted.kind === expr.kind ? wanted.of : undefined
-      const items = expr.items.map((item, i) => (of || i > 0 ? infer(scope, item, of) : infer(scope, item)))
-      const type = of ?? items.reduce<Type>((all, item) => join(all, item.type), items[0]?.type ?? unknown)
-      if (items.length === 0 && !of) {
-        report(
-          scope,
-          'MU034',
-          span,
-          'cannot infer the type of this empty collection',
-          'give the name a type: `var x: list<Node> = []`',
-        )
-        return failed(span)
-      }
-      for (const item of items)
-        if (!fits(item.type, type))
-          report(scope, 'MU030', item.span, `this is ${show(item.type)}, but the others are ${show(type)}`)
-      return { kind: expr.kind, items, type: expr.kind === 'set' ? setOf(type) : listOf(type), span }
-    }
-    case 'map': {
-      refuseRepeats(
-        scope,
-        expr.pairs.map(({ key, value }) => ({
-          name: `the key \`${sourceOf(scope, key)}\``,
-          span: key.span,
-          value: sourceOf(scope, value),
-        })),
-      )
-      const of = wanted?.kind === 'map' ? wanted : undefined
-      const pairs = expr.pairs.map(pair => ({
-        key: infer(scope, pair.key, of?.key),
-        value: infer(scope, pair.value, of?.of),
-      }))
-      const type: Shape & { kind: 'map' } =
-        of ??
-        mapOf(
-          pairs[0]?.key.type ?? unknown,
-          pairs.reduce<Type>((all, pair) => join(all, pair.value.type), pairs[0]?.value.type ?? unknown),
-        )
-      for (const pair of pairs) {
-        if (!fits(pair.key.type, type.key))
-          report(
-            scope,
-            'MU030',
-            pair.key.span,
-            `this key is ${show(pair.key.type)}, but the others are ${show(type.key)}`,
-          )
-        if (!fits(pair.value.type, type.of))
-          report(
-            scope,
-            'MU030',
-            pair.value.span,
-            `this is ${show(pair.value.type)}, but the others are ${show(type.of)}`,
-          )
-      }
-      return { kind: 'map', pairs, type, span }
-    }
+    case 'list':
+      return setOrListLiteral(scope, expr, wanted)
+    case 'map':
+      return mapLiteral(scope, expr, wanted)
     case 'rangeList':
       return {
         kind: 'range',
@@ -253,25 +116,122 @@ export function infer(scope: Scope, expr: Expr, wanted?: Type): TExpr {
         span,
       }
     case 'setOf':
-    case 'listOf': {
-      const of = wanted?.kind === 'set' || wanted?.kind === 'list' ? wanted.of : undefined
-      const { item, gen } = generated(scope, expr.gen, inner => infer(inner, expr.item, of))
-      if (expr.kind === 'setOf' && gen.by.length > 0)
-        report(scope, 'MU035', expr.gen.span, 'a set has its own order; `by` sorts lists')
-      return { kind: expr.kind, item, gen, type: expr.kind === 'setOf' ? setOf(item.type) : listOf(item.type), span }
-    }
-    case 'mapOf': {
-      const of = wanted?.kind === 'map' ? wanted : undefined
-      let value: TExpr = failed(span)
-      const { item, gen } = generated(scope, expr.gen, inner => {
-        value = infer(inner, expr.pair.value, of?.of)
-        return infer(inner, expr.pair.key, of?.key)
-      })
-      return { kind: 'mapOf', key: item, value, gen, type: mapOf(item.type, value.type), span }
-    }
+    case 'listOf':
+      return setOrListComprehension(scope, expr, wanted)
+    case 'mapOf':
+      return mapComprehension(scope, expr, wanted)
     case 'match':
       return elaborateMatch(scope, expr, wanted)
   }
+}
+
+function numberLiteral(scope: Scope, expr: ExprOfKind<'number'>, wanted?: Type): TExpr {
+  const { span } = expr
+  const type = wanted?.kind === 'node' ? nodeId : wanted?.kind === 'int' ? wanted : int
+  if (type.kind === 'int' && (expr.value < (type.min ?? -Infinity) || expr.value > (type.max ?? Infinity)))
+    report(scope, 'MU030', span, `${expr.value} is not within ${show(type)}`)
+  return { kind: 'literal', value: expr.value, type, span }
+}
+
+function aggregateCall(scope: Scope, expr: ExprOfKind<'aggregate'>): TExpr {
+  const { span } = expr
+  const made = generated(scope, expr.gen, inner => infer(inner, expr.item))
+  const list: TExpr = { kind: 'listOf', item: made.item, gen: made.gen, type: listOf(made.item.type), span }
+  if (isBuiltin(expr.name.text)) return callBuiltin(scope, expr.name, [list], span)
+  const { text: name } = expr.name
+  report(
+    scope,
+    'MU020',
+    expr.name.span,
+    `there is no built-in function \`${name}\``,
+    foreignFunction(name) ?? didYouMean(name, builtins),
+  )
+  return failed(span)
+}
+
+function emptyLiteral(scope: Scope, { span }: ExprOfKind<'empty'>, wanted?: Type): TExpr {
+  if (wanted?.kind === 'map') return { kind: 'map', pairs: [], type: wanted, span }
+  if (wanted?.kind === 'set') return { kind: 'set', items: [], type: wanted, span }
+  if (!wanted || !isUnknown(wanted))
+    report(
+      scope,
+      'MU034',
+      span,
+      'cannot infer the type of this empty collection',
+      'give the name a type: `var x: set<Node> = {}`',
+    )
+  return failed(span)
+}
+
+function setOrListLiteral(scope: Scope, expr: ExprOfKind<'set' | 'list'>, wanted?: Type): TExpr {
+  const { span } = expr
+  const of = wanted && wanted.kind === expr.kind ? wanted.of : undefined
+  const items = expr.items.map((item, i) => (of || i > 0 ? infer(scope, item, of) : infer(scope, item)))
+  const type = of ?? items.reduce<Type>((all, item) => join(all, item.type), items[0]?.type ?? unknown)
+  if (items.length === 0 && !of) {
+    report(
+      scope,
+      'MU034',
+      span,
+      'cannot infer the type of this empty collection',
+      'give the name a type: `var x: list<Node> = []`',
+    )
+    return failed(span)
+  }
+  for (const item of items)
+    if (!fits(item.type, type))
+      report(scope, 'MU030', item.span, `this is ${show(item.type)}, but the others are ${show(type)}`)
+  return { kind: expr.kind, items, type: expr.kind === 'set' ? setOf(type) : listOf(type), span }
+}
+
+function mapLiteral(scope: Scope, expr: ExprOfKind<'map'>, wanted?: Type): TExpr {
+  const { span } = expr
+  refuseRepeats(
+    scope,
+    expr.pairs.map(({ key, value }) => ({
+      name: `the key \`${sourceOf(scope, key)}\``,
+      span: key.span,
+      value: sourceOf(scope, value),
+    })),
+  )
+  const of = wanted?.kind === 'map' ? wanted : undefined
+  const pairs = expr.pairs.map(pair => ({
+    key: infer(scope, pair.key, of?.key),
+    value: infer(scope, pair.value, of?.of),
+  }))
+  const type: Shape & { kind: 'map' } =
+    of ??
+    mapOf(
+      pairs[0]?.key.type ?? unknown,
+      pairs.reduce<Type>((all, pair) => join(all, pair.value.type), pairs[0]?.value.type ?? unknown),
+    )
+  for (const pair of pairs) {
+    if (!fits(pair.key.type, type.key))
+      report(scope, 'MU030', pair.key.span, `this key is ${show(pair.key.type)}, but the others are ${show(type.key)}`)
+    if (!fits(pair.value.type, type.of))
+      report(scope, 'MU030', pair.value.span, `this is ${show(pair.value.type)}, but the others are ${show(type.of)}`)
+  }
+  return { kind: 'map', pairs, type, span }
+}
+
+function setOrListComprehension(scope: Scope, expr: ExprOfKind<'setOf' | 'listOf'>, wanted?: Type): TExpr {
+  const { span } = expr
+  const of = wanted?.kind === 'set' || wanted?.kind === 'list' ? wanted.of : undefined
+  const { item, gen } = generated(scope, expr.gen, inner => infer(inner, expr.item, of))
+  if (expr.kind === 'setOf' && gen.by.length > 0)
+    report(scope, 'MU035', expr.gen.span, 'a set has its own order; `by` sorts lists')
+  return { kind: expr.kind, item, gen, type: expr.kind === 'setOf' ? setOf(item.type) : listOf(item.type), span }
+}
+
+function mapComprehension(scope: Scope, expr: ExprOfKind<'mapOf'>, wanted?: Type): TExpr {
+  const { span } = expr
+  const of = wanted?.kind === 'map' ? wanted : undefined
+  let value: TExpr = failed(span)
+  const { item, gen } = generated(scope, expr.gen, inner => {
+    value = infer(inner, expr.pair.value, of?.of)
+    return infer(inner, expr.pair.key, of?.key)
+  })
+  return { kind: 'mapOf', key: item, value, gen, type: mapOf(item.type, value.type), span }
 }
 
 /** Binds the names of a quantifier; a later range may use those before it. */

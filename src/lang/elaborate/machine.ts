@@ -13,7 +13,7 @@ import {
   report,
   type Scope,
 } from './context.ts'
-import { coverage, warnUnused } from './coverage.ts'
+import { coverage, inputName, refuseUnknownPhases, warnUnused } from './coverage.ts'
 import { exprOf } from './expr.ts'
 import { bodyOf, fnSignature, refuseRecursion } from './functions.ts'
 import { hashOf } from './hash.ts'
@@ -261,36 +261,11 @@ function finishRoutine(scope: Scope, decl: RoutineDecl, made: TRoutine): void {
 
 function handlerOf(scope: Scope, on: OnDecl, phases: readonly string[]): THandler[] {
   const machine = scope.machine as MachineScope
-  const name = /^[A-Z]/.test(on.input.text) ? on.input.text : memberName(scope, on.input)
-  for (const phase of on.phases)
-    if (!phases.includes(memberName(scope, phase)))
-      report(scope, 'MU045', phase.span, `there is no phase \`${phase.text}\``, didYouMean(phase.text, phases))
-  const timer = machine.timers.get(name)
-  const record = timer ? undefined : recordNamed(scope.module, name)
-  const plain = name === 'start' || (name === 'crash' && machine.monitor)
-  const input = plain
-    ? (name as 'start' | 'crash')
-    : timer
-      ? 'timer'
-      : record?.sort === 'message' || record?.sort === 'signal'
-        ? record.sort
-        : undefined
-  if (!input || (machine.monitor && input !== 'signal' && input !== 'crash')) {
-    const known = [...machine.timers.keys(), ...scope.module.visible.keys(), machine.monitor ? 'crash' : 'start']
-    report(
-      scope,
-      'MU049',
-      on.input.span,
-      machine.monitor && input
-        ? 'a monitor observes signals and `crash`'
-        : `there is no message, signal or timer \`${name}\` here`,
-      /^(init|boot|restart|recover)$/i.test(name)
-        ? '`on start` runs at each start, also after a crash'
-        : nameHint(scope, name, known),
-    )
-    return []
-  }
-  const shape = timer?.shape ?? record?.shape
+  const name = inputName(scope, on.input)
+  refuseUnknownPhases(scope, on.phases, phases)
+  const handled = handledInput(scope, on, name)
+  if (!handled) return []
+  const { input, shape } = handled
   if (on.from && input !== 'message') report(scope, 'MU049', on.from.span, 'only messages have a `from`')
   if (on.at && !machine.monitor) report(scope, 'MU049', on.at.span, '`at` is for monitors')
   if (!on.at && machine.monitor) report(scope, 'MU049', on.input.span, 'a monitor observes all nodes: add `at node`')
@@ -337,6 +312,41 @@ function handlerOf(scope: Scope, on: OnDecl, phases: readonly string[]): THandle
       body,
     },
   ]
+}
+
+/** Resolves the input of a handler, or reports that this machine or monitor cannot receive it. */
+function handledInput(
+  scope: Scope,
+  on: OnDecl,
+  name: string,
+): { input: THandler['input']; shape: RecordShape | undefined } | undefined {
+  const machine = scope.machine as MachineScope
+  const timer = machine.timers.get(name)
+  const record = timer ? undefined : recordNamed(scope.module, name)
+  const plain = name === 'start' || (name === 'crash' && machine.monitor)
+  const input = plain
+    ? (name as 'start' | 'crash')
+    : timer
+      ? 'timer'
+      : record?.sort === 'message' || record?.sort === 'signal'
+        ? record.sort
+        : undefined
+  if (!input || (machine.monitor && input !== 'signal' && input !== 'crash')) {
+    const known = [...machine.timers.keys(), ...scope.module.visible.keys(), machine.monitor ? 'crash' : 'start']
+    report(
+      scope,
+      'MU049',
+      on.input.span,
+      machine.monitor && input
+        ? 'a monitor observes signals and `crash`'
+        : `there is no message, signal or timer \`${name}\` here`,
+      /^(init|boot|restart|recover)$/i.test(name)
+        ? '`on start` runs at each start, also after a crash'
+        : nameHint(scope, name, known),
+    )
+    return undefined
+  }
+  return { input, shape: timer?.shape ?? record?.shape }
 }
 
 /** Defaults and initial values are computed before there is a state, also those that a function computes. */

@@ -33,117 +33,112 @@ export function elaborateScenario(program: Program, module: Module, decl: Scenar
   const acts = decl.acts.flatMap((act): TAct[] => {
     for (const id of nodesOf(act))
       if (id < 1 || id > last) report(scope, 'MU055', act.span, `model ${model.name} has nodes 1 to ${last}, not ${id}`)
-    switch (act.kind) {
-      case 'settle':
-        if (act.duration && act.duration.kind !== 'duration')
-          warn(scope, 'MU030', act.duration.span, 'this counts as 10s', 'write the duration out: `settle for 2s`')
-        return [{ kind: 'settle', ms: act.duration?.kind === 'duration' ? act.duration.ms : 10_000, span: act.span }]
-      case 'expectThat':
-        return [
-          {
-            kind: 'expectThat',
-            condition: exprOf({ ...inner, expecting: true }, act.condition, bool, 'the expectation'),
-            text: excerpt(module, act.condition.span),
-            span: act.span,
-          },
-        ]
-      case 'deliver':
-      case 'lose': {
-        const found =
-          recordNamed(module, act.message.text)?.shape ??
-          model.groups
-            .flatMap(group => group.stack.machines)
-            .flatMap(one => [...one.sends])
-            .find(one => named(scope, [one], act.message))
-        if (!found)
-          report(
-            scope,
-            'MU049',
-            act.message.span,
-            `no machine sends a message \`${act.message.text}\``,
-            didYouMean(act.message.text, inputsOf(model, 'message')),
-          )
-        return found
-          ? [
-              {
-                kind: act.kind,
-                message: found,
-                ...(act.from !== undefined && { from: act.from }),
-                to: act.to,
-                span: act.span,
-              },
-            ]
-          : []
-      }
-      case 'run': {
-        const found = recordNamed(module, act.signal.text) ?? handledSignal(inner, model, act.signal)
-        if (!found)
-          report(
-            scope,
-            'MU049',
-            act.signal.span,
-            `there is no signal \`${act.signal.text}\` here`,
-            didYouMean(act.signal.text, inputsOf(model, 'signal')),
-          )
-        return found
-          ? [
-              {
-                kind: 'run',
-                signal: found.shape,
-                args: argsInOrder({ ...inner, configuring: true }, act.signal, found.shape.fields, act.args, act.span),
-                at: act.at,
-                span: act.span,
-              },
-            ]
-          : []
-      }
-      case 'fire': {
-        const machines =
-          model.groups.find(group => act.at >= group.first && act.at < group.first + group.count)?.stack.machines ?? []
-        const machine = machines.find(one => one.timers.some(timer => isNamed(timer.shape, act.timer.name.text)))
-        const timer = machine?.timers.find(one => named(inner, [one.shape], act.timer.name))
-        if (!machine || !timer)
-          report(
-            scope,
-            'MU020',
-            act.timer.span,
-            `node ${act.at} has no timer \`${act.timer.name.text}\``,
-            didYouMean(act.timer.name.text, inputsOf(model, 'timer')),
-          )
-        return machine && timer
-          ? [
-              {
-                kind: 'fire',
-                machine: machine.name,
-                timer: timer.shape,
-                args: argsInOrder(
-                  { ...inner, configuring: true },
-                  act.timer.name,
-                  timer.shape.fields,
-                  act.timer.args,
-                  act.span,
-                ),
-                at: act.at,
-                span: act.span,
-              },
-            ]
-          : []
-      }
-      case 'forge': {
-        const message = infer(inner, act.message)
-        const receiver = { ...model, groups: model.groups.filter(one => act.to >= one.first).slice(-1) }
-        if (message.type.kind !== 'record' || !inputsOf(receiver, 'message').includes(message.type.name))
-          report(scope, 'MU049', act.message.span, `this is no message that node ${act.to} handles`)
-        return [{ ...act, message }]
-      }
-      case 'split':
-        refuseTwoSides(inner, act)
-        return [act]
-      default:
-        return [act]
-    }
+    return elaborateAct(inner, model, act)
   })
   return { title: decl.title, doc: decl.doc, file: module.file, span: decl.span, model, acts }
+}
+
+type Act = ScenarioDecl['acts'][number]
+
+/** Checks one line of a scenario. The result is empty if it names an unknown input. */
+function elaborateAct(scope: Scope, model: TModel, act: Act): TAct[] {
+  switch (act.kind) {
+    case 'settle':
+      if (act.duration && act.duration.kind !== 'duration')
+        warn(scope, 'MU030', act.duration.span, 'this counts as 10s', 'write the duration out: `settle for 2s`')
+      return [{ kind: 'settle', ms: act.duration?.kind === 'duration' ? act.duration.ms : 10_000, span: act.span }]
+    case 'expectThat':
+      return [
+        {
+          kind: 'expectThat',
+          condition: exprOf({ ...scope, expecting: true }, act.condition, bool, 'the expectation'),
+          text: excerpt(scope.module, act.condition.span),
+          span: act.span,
+        },
+      ]
+    case 'deliver':
+    case 'lose':
+      return messageAct(scope, model, act)
+    case 'run':
+      return signalAct(scope, model, act)
+    case 'fire':
+      return timerAct(scope, model, act)
+    case 'forge': {
+      const message = infer(scope, act.message)
+      const receiver = { ...model, groups: model.groups.filter(one => act.to >= one.first).slice(-1) }
+      if (message.type.kind !== 'record' || !inputsOf(receiver, 'message').includes(message.type.name))
+        report(scope, 'MU049', act.message.span, `this is no message that node ${act.to} handles`)
+      return [{ ...act, message }]
+    }
+    case 'split':
+      refuseTwoSides(scope, act)
+      return [act]
+    default:
+      return [act]
+  }
+}
+
+function messageAct(scope: Scope, model: TModel, act: Extract<Act, { kind: 'deliver' | 'lose' }>): TAct[] {
+  const found =
+    recordNamed(scope.module, act.message.text)?.shape ??
+    model.groups
+      .flatMap(group => group.stack.machines)
+      .flatMap(one => [...one.sends])
+      .find(one => named(scope, [one], act.message))
+  if (!found) {
+    report(
+      scope,
+      'MU049',
+      act.message.span,
+      `no machine sends a message \`${act.message.text}\``,
+      didYouMean(act.message.text, inputsOf(model, 'message')),
+    )
+    return []
+  }
+  return [
+    { kind: act.kind, message: found, ...(act.from !== undefined && { from: act.from }), to: act.to, span: act.span },
+  ]
+}
+
+function signalAct(scope: Scope, model: TModel, act: Extract<Act, { kind: 'run' }>): TAct[] {
+  const found = recordNamed(scope.module, act.signal.text) ?? handledSignal(scope, model, act.signal)
+  if (!found) {
+    report(
+      scope,
+      'MU049',
+      act.signal.span,
+      `there is no signal \`${act.signal.text}\` here`,
+      didYouMean(act.signal.text, inputsOf(model, 'signal')),
+    )
+    return []
+  }
+  const args = argsInOrder({ ...scope, configuring: true }, act.signal, found.shape.fields, act.args, act.span)
+  return [{ kind: 'run', signal: found.shape, args, at: act.at, span: act.span }]
+}
+
+function timerAct(scope: Scope, model: TModel, act: Extract<Act, { kind: 'fire' }>): TAct[] {
+  const machines =
+    model.groups.find(group => act.at >= group.first && act.at < group.first + group.count)?.stack.machines ?? []
+  const machine = machines.find(one => one.timers.some(timer => isNamed(timer.shape, act.timer.name.text)))
+  const timer = machine?.timers.find(one => named(scope, [one.shape], act.timer.name))
+  if (!machine || !timer) {
+    report(
+      scope,
+      'MU020',
+      act.timer.span,
+      `node ${act.at} has no timer \`${act.timer.name.text}\``,
+      didYouMean(act.timer.name.text, inputsOf(model, 'timer')),
+    )
+    return []
+  }
+  const args = argsInOrder(
+    { ...scope, configuring: true },
+    act.timer.name,
+    timer.shape.fields,
+    act.timer.args,
+    act.span,
+  )
+  return [{ kind: 'fire', machine: machine.name, timer: timer.shape, args, at: act.at, span: act.span }]
 }
 
 function modelFor(
@@ -176,7 +171,7 @@ function handledSignal(scope: Scope, model: TModel, name: Ident) {
   return shape && { shape }
 }
 
-function nodesOf(act: ScenarioDecl['acts'][number]): number[] {
+function nodesOf(act: Act): number[] {
   switch (act.kind) {
     case 'split':
       return act.groups.flat()

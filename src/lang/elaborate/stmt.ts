@@ -1,15 +1,16 @@
 import type { Site } from '../../core/machine.ts'
 import { foreignFunction } from '../hints/names.ts'
-import type { Block, Expr, Ident, Place, Stmt, TimerRef } from '../tree.ts'
-import type { RoutineCall, TBlock, TExpr, TPathStep, TStmt, TTimer, TValue, Type } from '../typed.ts'
+import type { Block, Expr, Ident, Stmt, TimerRef } from '../tree.ts'
+import type { RoutineCall, TBlock, TExpr, TStmt, TTimer, TValue, Type } from '../typed.ts'
 import { choiceExpr } from './choice.ts'
 import { bind, didYouMean, excerpt, failed, type Local, report, type Scope, warn } from './context.ts'
 import { bindElements, exprOf, infer, sourceExpr } from './expr.ts'
 import { writeHint } from './hints.ts'
 import { resolveType } from './names.ts'
 import { elaboratePattern, exhaustive } from './patterns.ts'
+import { pathOf } from './places.ts'
 import { argsInOrder, asFields } from './references.ts'
-import { memberName, named } from './source-names.ts'
+import { memberName } from './source-names.ts'
 import { callAsAssignment, ifAsMatch, withBoundGuards } from './sugar.ts'
 import { bool, duration, fits, int, isUnknown, nodeId, setOf, show, unknown } from './types.ts'
 
@@ -42,22 +43,8 @@ function elaborateStmt(scope: Scope, stmt: Stmt): CheckedStmt {
     scope.sites ? newSite(scope, kind, what.span, more) : undefined
   switch (stmt.kind) {
     case 'let':
-    case 'var': {
-      const wanted = stmt.type && resolveType(scope, stmt.type)
-      const value = rightSide(scope, stmt.value, wanted)
-      const type = wanted ?? value.type ?? unknown
-      const made = bind(
-        scope,
-        stmt.name,
-        type.kind === 'int' && stmt.kind === 'var' && !wanted ? int : type,
-        stmt.kind === 'var',
-      )
-      return {
-        stmt: { kind: 'let', slot: made.local, value, mutable: stmt.kind === 'var', span },
-        scope: made.scope,
-        local: made.local,
-      }
-    }
+    case 'var':
+      return declaration(scope, stmt)
     case 'assign':
       return same(assign(scope, stmt, site))
     case 'if': {
@@ -80,24 +67,8 @@ function elaborateStmt(scope: Scope, stmt: Stmt): CheckedStmt {
       const limit = exprOf(scope, stmt.limit, int, 'the limit')
       return same({ kind: 'while', site: number, condition, limit, body: elaborateBlock(scope, stmt.body), span })
     }
-    case 'when': {
-      if (!scope.effects) report(scope, 'MU042', span, '`when` leaves a handler or a routine; a function has `if`')
-      if (scope.effects && scope.result)
-        report(scope, 'MU042', span, 'a routine with a result type must return a value', 'use `if … { return … }`')
-      const condition = exprOf(scope, stmt.condition, bool, 'the guard')
-      const number = site('when', stmt.condition, {
-        ...(stmt.reason !== undefined && { reason: stmt.reason }),
-        ...(stmt.awaits && { awaits: true }),
-      })
-      return same({
-        kind: 'when',
-        site: number,
-        condition,
-        ...(stmt.reason !== undefined && { reason: stmt.reason }),
-        ...(stmt.awaits && { awaits: true }),
-        span,
-      })
-    }
+    case 'when':
+      return same(guard(scope, stmt, site))
     case 'ignore':
       return same({ kind: 'ignore', reason: stmt.reason, span })
     case 'matchStmt': {
@@ -116,48 +87,94 @@ function elaborateStmt(scope: Scope, stmt: Stmt): CheckedStmt {
       exhaustive(scope, subject.type, stmt.arms, arms, span)
       return same({ kind: 'match', subject, arms, span })
     }
-    case 'callStmt': {
-      const call = routineCall(scope, stmt.name, stmt.args, span)
-      if (call) return same({ kind: 'routine', call, span })
-      const fn = scope.machine?.fns.get(stmt.name.text) ?? scope.module.fns.get(stmt.name.text)
-      const update = fn?.decl.inout && callAsAssignment(stmt, fn.decl)
-      if (update) return same(assign(scope, update, site))
-      if (fn?.decl.inout)
-        report(
-          scope,
-          'MU046',
-          span,
-          `\`${stmt.name.text}\` changes its first argument, which must be a variable or a part of one`,
-        )
-      else if (fn) report(scope, 'MU039', span, `\`${stmt.name.text}\` is a function: its result is discarded here`)
-      else
-        report(
-          scope,
-          'MU020',
-          stmt.name.span,
-          `there is no routine \`${stmt.name.text}\` here`,
-          didYouMean(stmt.name.text, scope.machine?.routines.keys() ?? []) ?? foreignFunction(stmt.name.text),
-        )
-      return same({ kind: 'ignore', reason: '', span })
-    }
-    case 'return': {
-      if (scope.inout) {
-        const { name, slot, type } = scope.inout
-        if (stmt.value)
-          report(scope, 'MU043', span, 'unexpected return value', `assign \`${name}\`, which is \`inout\``)
-        return same({ kind: 'return', value: { kind: 'local', slot, type, span }, span })
-      }
-      const value = stmt.value && rightSide(scope, stmt.value, scope.result)
-      if (scope.result && !value) report(scope, 'MU043', span, `expected a return value of type ${show(scope.result)}`)
-      if (!scope.result && value) report(scope, 'MU043', span, 'unexpected return value')
-      return same({ kind: 'return', ...(value && { value }), span })
-    }
+    case 'callStmt':
+      return same(callStmt(scope, stmt, site))
+    case 'return':
+      return same(returnStmt(scope, stmt))
     default:
       return same(effect(scope, stmt, site))
   }
 }
 
 type SiteOf = (kind: Site['kind'], what: { span: Stmt['span'] }, more?: Partial<Site>) => number | undefined
+
+function declaration(scope: Scope, stmt: Extract<Stmt, { kind: 'let' | 'var' }>): CheckedStmt {
+  const { span } = stmt
+  const wanted = stmt.type && resolveType(scope, stmt.type)
+  const value = rightSide(scope, stmt.value, wanted)
+  const type = wanted ?? value.type ?? unknown
+  const made = bind(
+    scope,
+    stmt.name,
+    type.kind === 'int' && stmt.kind === 'var' && !wanted ? int : type,
+    stmt.kind === 'var',
+  )
+  return {
+    stmt: { kind: 'let', slot: made.local, value, mutable: stmt.kind === 'var', span },
+    scope: made.scope,
+    local: made.local,
+  }
+}
+
+function guard(scope: Scope, stmt: Extract<Stmt, { kind: 'when' }>, site: SiteOf): TStmt {
+  const { span } = stmt
+  if (!scope.effects) report(scope, 'MU042', span, '`when` leaves a handler or a routine; a function has `if`')
+  if (scope.effects && scope.result)
+    report(scope, 'MU042', span, 'a routine with a result type must return a value', 'use `if … { return … }`')
+  const condition = exprOf(scope, stmt.condition, bool, 'the guard')
+  const number = site('when', stmt.condition, {
+    ...(stmt.reason !== undefined && { reason: stmt.reason }),
+    ...(stmt.awaits && { awaits: true }),
+  })
+  return {
+    kind: 'when',
+    site: number,
+    condition,
+    ...(stmt.reason !== undefined && { reason: stmt.reason }),
+    ...(stmt.awaits && { awaits: true }),
+    span,
+  }
+}
+
+function callStmt(scope: Scope, stmt: Extract<Stmt, { kind: 'callStmt' }>, site: SiteOf): TStmt {
+  const { span } = stmt
+  const call = routineCall(scope, stmt.name, stmt.args, span)
+  if (call) return { kind: 'routine', call, span }
+  const fn = scope.machine?.fns.get(stmt.name.text) ?? scope.module.fns.get(stmt.name.text)
+  const update = fn?.decl.inout && callAsAssignment(stmt, fn.decl)
+  if (update) return assign(scope, update, site)
+  if (fn?.decl.inout)
+    report(
+      scope,
+      'MU046',
+      span,
+      `\`${stmt.name.text}\` changes its first argument, which must be a variable or a part of one`,
+    )
+  else if (fn) report(scope, 'MU039', span, `\`${stmt.name.text}\` is a function: its result is discarded here`)
+  else
+    report(
+      scope,
+      'MU020',
+      stmt.name.span,
+      `there is no routine \`${stmt.name.text}\` here`,
+      didYouMean(stmt.name.text, scope.machine?.routines.keys() ?? []) ?? foreignFunction(stmt.name.text),
+    )
+  return { kind: 'ignore', reason: '', span }
+}
+
+function returnStmt(scope: Scope, stmt: Extract<Stmt, { kind: 'return' }>): TStmt {
+  const { span } = stmt
+  if (scope.inout) {
+    const { name, slot, type } = scope.inout
+    if (stmt.value) report(scope, 'MU043', span, 'unexpected return value', `assign \`${name}\`, which is \`inout\``)
+    return { kind: 'return', value: { kind: 'local', slot, type, span }, span }
+  }
+  const value = stmt.value && rightSide(scope, stmt.value, scope.result)
+  if (scope.result && !value) report(scope, 'MU043', span, `expected a return value of type ${show(scope.result)}`)
+  if (!scope.result && value) report(scope, 'MU043', span, 'unexpected return value')
+  return { kind: 'return', ...(value && { value }), span }
+}
+
 type EffectStmt = Extract<Stmt, { kind: 'emit' | 'send' | 'arm' | 'cancel' | 'become' | 'assert' }>
 
 function effect(scope: Scope, stmt: EffectStmt, site: SiteOf): TStmt {
@@ -331,47 +348,6 @@ function assign(scope: Scope, stmt: Extract<Stmt, { kind: 'assign' }>, site: Sit
   const number = field ? site('assign', stmt, { field: variable }) : undefined
   const target = local ? { slot: local.slot } : { field: variable }
   return { kind: 'assign', site: number, target, targetType: type, path, value, span }
-}
-
-function pathOf(scope: Scope, place: Place, start: Type): { path: TPathStep[]; type: Type } {
-  let type = start
-  const path: TPathStep[] = []
-  for (const step of place.path) {
-    if (step.kind === 'field') {
-      const found = type.kind === 'record' ? named(scope, type.fields, step.name) : undefined
-      if (!found && !isUnknown(type))
-        report(
-          scope,
-          'MU033',
-          step.name.span,
-          `${show(type)} has no field \`${step.name.text}\``,
-          type.kind === 'record'
-            ? didYouMean(
-                step.name.text,
-                type.fields.map(one => one.name),
-              )
-            : undefined,
-        )
-      if (type.kind === 'record') path.push({ kind: 'field', name: found?.name ?? step.name.text, shape: type })
-      type = found?.shape ?? unknown
-    } else {
-      const isMap = type.kind === 'map'
-      if (type.kind !== 'map' && type.kind !== 'list') {
-        if (!isUnknown(type))
-          report(scope, 'MU032', step.key.span, `only maps and lists have \`[…]\`; this is ${show(type)}`)
-        infer(scope, step.key, unknown)
-        type = unknown
-        continue
-      }
-      path.push({
-        kind: 'key',
-        key: exprOf(scope, step.key, type.kind === 'map' ? type.key : int, 'the key'),
-        of: isMap ? 'map' : 'list',
-      })
-      type = type.of
-    }
-  }
-  return { path, type }
 }
 
 /** How a record type was declared. This file need not import it: the value may be a field of another type. */

@@ -49,7 +49,7 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
   }
   const operators = new Map<string, { readonly level: number; readonly lines: readonly TOperator[] }>()
   const written = new Map<string, { clause: WorldClause; scope: Scope }>()
-  let made: Omit<TWorld, 'faults' | 'operators'> = {
+  let made: Settings = {
     transport: 'none',
     lossy: 0,
     duplicating: 0,
@@ -64,30 +64,9 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
       const scope = scopeOf(program, module, model, true)
       written.set(clause.kind === 'faults' ? budgetOf(clause) : clause.kind, { clause, scope })
       switch (clause.kind) {
-        case 'links': {
-          const { delay: _, notice: __, oneOrder: ___, ...rest } = made
-          made = { ...rest, transport: clause.transport, ...linksOf(scope, clause) }
-          break
-        }
         case 'faults':
           faults[budgetOf(clause)] = clause.most ?? Number.POSITIVE_INFINITY
           if (budgetOf(clause) === 'crashes') kills = clause.fault === 'kills' && clause.most !== 0
-          break
-        case 'timersEarly':
-          made = { ...made, timersEarly: clause.most }
-          break
-        case 'clocks': {
-          const { clocks: _, running: __, ...rest } = made
-          const { tick, drift } = clause.timed ?? {}
-          made = {
-            ...rest,
-            ...(tick !== undefined && { clocks: { tick, drift: drift?.by ?? 0, per: drift?.per ?? 1 } }),
-            ...(clause.running && { running: runningOf(scope, clause.running) }),
-          }
-          break
-        }
-        case 'schedule':
-          made = { ...made, schedule: scheduleOf(scope, clause) }
           break
         case 'operator': {
           const one = operatorOf(scope, clause)
@@ -108,15 +87,8 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
           if (one) initially.push({ ...one, ...(where && { where }), level })
           break
         }
-        case 'gone': {
-          const gone = goneOf(scope, clause.signal)
-          if (gone) made = { ...made, gone }
-          break
-        }
-        case 'views': {
-          const views = viewsOf(scope, clause)
-          if (views) made = { ...made, transport: 'views', views }
-        }
+        default:
+          made = withSetting(scope, made, clause)
       }
     }
   if (kills && !written.has('restarts')) faults.restarts = Number.POSITIVE_INFINITY
@@ -129,6 +101,43 @@ export function worldOf(program: Program, model: ModelScope, layers: readonly Pl
   }
   refuseInconsistentWorld(world, written)
   return world
+}
+
+type Settings = Omit<TWorld, 'faults' | 'operators'>
+
+/** Applies a clause that replaces any earlier one of its kind. */
+function withSetting(
+  scope: Scope,
+  made: Settings,
+  clause: Exclude<WorldClause, Injecting | { kind: 'faults' }>,
+): Settings {
+  switch (clause.kind) {
+    case 'links': {
+      const { delay: _, notice: __, oneOrder: ___, ...rest } = made
+      return { ...rest, transport: clause.transport, ...linksOf(scope, clause) }
+    }
+    case 'timersEarly':
+      return { ...made, timersEarly: clause.most }
+    case 'clocks': {
+      const { clocks: _, running: __, ...rest } = made
+      const { tick, drift } = clause.timed ?? {}
+      return {
+        ...rest,
+        ...(tick !== undefined && { clocks: { tick, drift: drift?.by ?? 0, per: drift?.per ?? 1 } }),
+        ...(clause.running && { running: runningOf(scope, clause.running) }),
+      }
+    }
+    case 'schedule':
+      return { ...made, schedule: scheduleOf(scope, clause) }
+    case 'gone': {
+      const gone = goneOf(scope, clause.signal)
+      return gone ? { ...made, gone } : made
+    }
+    case 'views': {
+      const views = viewsOf(scope, clause)
+      return views ? { ...made, transport: 'views', views } : made
+    }
+  }
 }
 
 function budgetOf({ fault }: Extract<WorldClause, { kind: 'faults' }>): Fault {
