@@ -1,6 +1,9 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import type { Cluster } from '../../../gen/cluster/messages.ts'
 import { loadCorosyncConf, renderDiagnostics } from '../../advise/corosync/file.ts'
+import type { NodeId } from '../../core/machine.ts'
+import type { Node } from '../../core/stack.ts'
 import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import {
   configureFromConf,
@@ -11,17 +14,19 @@ import {
   packetSizes,
   type ViewGroup,
 } from '../../runtime/control/configure.ts'
-import { isLoopback, readListen } from '../../runtime/control/metrics-server.ts'
-import { startLive } from '../../runtime/node/live.ts'
+import { isLoopback, type Listen, readListen } from '../../runtime/control/metrics-server.ts'
+import { type Live, startLive } from '../../runtime/node/live.ts'
 import { groupNameError } from '../../runtime/protocol/request.ts'
 import { type Member, withEncryptedSource } from '../../runtime/resources/cluster.ts'
 import { nodelistConfig } from '../../runtime/resources/nodelist.ts'
 import { whyTooCostly } from '../../runtime/resources/plan-cost.ts'
+import type { WatchdogDevice } from '../../runtime/resources/watchdog/device.ts'
 import { watchdogConfig } from '../../runtime/resources/watchdog/service.ts'
 import { usableKnet } from '../../runtime/ring/knet/settings.ts'
 import { resolveAddresses } from '../../runtime/ring/resolve.ts'
 import { withKey } from '../../runtime/satellites/listing.ts'
 import { parentConfig } from '../../runtime/satellites/parent-service.ts'
+import type { SatellitesFile } from '../../runtime/satellites/satellites-file.ts'
 import { longestViewGroup } from '../../spec-loader/externs/view-messages.ts'
 import { controllerStack, corosyncStack, parentStack, satelliteMachine } from '../../spec-loader/stacks.ts'
 import { exitCodeOf, type Log, logger, untilEnded } from '../shared/daemon.ts'
@@ -45,6 +50,27 @@ const boothFlags = [
   ['replication', '--replication'],
 ] as const
 
+/** The optional services of a ring node. */
+interface Services {
+  readonly views: ViewGroup | undefined
+  readonly satelliteList: SatellitesFile | undefined
+  readonly watchdog: WatchdogDevice | undefined
+}
+
+/** The checked options and corosync.conf of a ring node. */
+interface Setup extends Services {
+  readonly options: NodeOptions
+  readonly conf: CorosyncConf
+  /** The source of `conf`. */
+  readonly text: string
+  readonly addresses: ReadonlyMap<NodeId, string>
+  readonly self: NodeId
+  readonly members: readonly Member[]
+  /** The state folder. */
+  readonly folder: string
+  readonly metrics: Listen | undefined
+}
+
 /**
  * `muster node`: builds a ring node from its corosync.conf and options, and runs it; a booth.conf goes to `booth.ts`. Exit codes: 0
  * stopped by a signal or the control socket, 1 halted, 4 misuse, 255 killed by another member.
@@ -58,6 +84,10 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       : fail(`${options.corosyncIpc ? '--corosync-ipc' : '--watchdog'} requires a corosync.conf`, misuse)
   const stray = boothFlags.find(([name]) => options[name] !== undefined)
   if (stray) return fail(`${stray[1]} requires a booth.conf`, misuse)
+  return runRingNode(options)
+}
+
+async function runRingNode(options: NodeOptions): Promise<number> {
   const metrics = options.metrics === undefined ? undefined : readListen(options.metrics)
   if (metrics === null)
     return fail(`--metrics: expected [ADDRESS:]PORT such as 127.0.0.1:9664, found ${options.metrics}`, misuse)
@@ -69,44 +99,69 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
   if (addresses instanceof Error) return fail(`${conf.file}: ${addresses.message}`, 1)
   const self = options.id ?? (await findLocalNode(conf, addresses))
   if (self === undefined || !addresses.has(self)) return fail(noSuchNode(conf, options), misuse)
-  const views = viewGroup(options, conf)
-  if (views && 'wrong' in views) return fail(views.wrong, misuse)
-  const satelliteList =
-    options.satellites === undefined && !conf.satellites ? undefined : satellitesOf(conf, options.satellites)
-  if (satelliteList && 'wrong' in satelliteList) return fail(satelliteList.wrong.join('\nmuster node: '), misuse)
-  const watchdog = watchdogOf(options, conf)
-  if (watchdog && 'wrong' in watchdog) return fail(watchdog.wrong, misuse)
-  const namesake = options.cib === undefined ? undefined : sharedName(conf)
-  if (namesake !== undefined) return fail(namesake, misuse)
+  const services = servicesOf(options, conf)
+  if ('wrong' in services) return fail(services.wrong, misuse)
   const members = listedMembers(conf)
   const folder = options.state ?? path.join('.muster', `node-${self}`)
+  const setup: Setup = { options, conf, text, addresses, self, members, folder, metrics, ...services }
+  const cluster = options.cib === undefined ? undefined : await initialCluster(options.cib, setup)
+  if (typeof cluster === 'number') return cluster
+  const made = await configureStack(setup, cluster)
+  if ('refused' in made) return fail(`${conf.file}: ${made.refused.join('; ')}`, misuse)
+  return runConfigured(setup, made.node, cluster !== undefined)
+}
+
+function servicesOf(options: NodeOptions, conf: CorosyncConf): Services | { readonly wrong: string } {
+  const views = viewGroup(options, conf)
+  if (views && 'wrong' in views) return views
+  const satelliteList =
+    options.satellites === undefined && !conf.satellites ? undefined : satellitesOf(conf, options.satellites)
+  if (satelliteList && 'wrong' in satelliteList) return { wrong: satelliteList.wrong.join('\nmuster node: ') }
+  const watchdog = watchdogOf(options, conf)
+  if (watchdog && 'wrong' in watchdog) return watchdog
+  const namesake = options.cib === undefined ? undefined : sharedName(conf)
+  if (namesake !== undefined) return { wrong: namesake }
+  return { views, satelliteList, watchdog }
+}
+
+/** Loads the file of `--cib` and prints its findings. Returns the exit code if the node must not start with it. */
+async function initialCluster(
+  file: string,
+  { conf, self, members, folder, satelliteList }: Setup,
+): Promise<Cluster | number> {
   // A node that has run before continues with its stored CIB, whatever the file contains.
   const stored = existsSync(path.join(folder, `kept_${self}`))
   const isListed = (id: number) => satelliteList?.satellites.has(id) === true
-  const cib =
-    options.cib === undefined
-      ? undefined
-      : await loadCib(options.cib, members, { stored, isListed }, stored ? 'lossy' : 'exact')
-  if (cib) process.stderr.write(cib.findings)
-  const cluster = cib?.cluster && withEncryptedSource(cib.cluster)
-  if (cib && !cluster) return misuse
-  const costly = cluster && !stored && (await whyTooCostly(cluster.cib, conf.totem.token))
-  if (costly) return fail(`${options.cib}: ${costly}`, misuse)
-  const stack = () => (cluster ? controllerStack(satelliteList !== undefined, watchdog !== undefined) : parentStack())
-  const made =
-    satelliteList || cluster
-      ? configureNode(await stack(), self, {
-          ...machineConfigs(conf, 'Synchronised', promisesOf(options), views),
-          ...(satelliteList && { Parent: parentConfig(satelliteList) }),
-          ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
-          ...(cluster && {
-            Controller: { initial: cluster, comparesPlans: true },
-            Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
-          }),
-        })
-      : configureFromConf(conf, await corosyncStack(), self, promisesOf(options), views)
-  if ('refused' in made) return fail(`${conf.file}: ${made.refused.join('; ')}`, misuse)
-  const { encrypted, cipher } = conf.totem
+  const cib = await loadCib(file, members, { stored, isListed }, stored ? 'lossy' : 'exact')
+  process.stderr.write(cib.findings)
+  if (!cib.cluster) return misuse
+  const cluster = withEncryptedSource(cib.cluster)
+  const costly = !stored && (await whyTooCostly(cluster.cib, conf.totem.token))
+  return costly ? fail(`${file}: ${costly}`, misuse) : cluster
+}
+
+async function configureStack(
+  { options, conf, self, members, views, satelliteList, watchdog }: Setup,
+  cluster: Cluster | undefined,
+): Promise<ReturnType<typeof configureNode>> {
+  if (!satelliteList && !cluster)
+    return configureFromConf(conf, await corosyncStack(), self, promisesOf(options), views)
+  const stack = cluster ? controllerStack(satelliteList !== undefined, watchdog !== undefined) : parentStack()
+  return configureNode(await stack, self, {
+    ...machineConfigs(conf, 'Synchronised', promisesOf(options), views),
+    ...(satelliteList && { Parent: parentConfig(satelliteList) }),
+    ...(watchdog && { Watchdog: watchdogConfig(conf, watchdog.timeout) }),
+    ...(cluster && {
+      Controller: { initial: cluster, comparesPlans: true },
+      Nodelist: nodelistConfig(conf, members.find(one => one.id === self) as Member),
+    }),
+  })
+}
+
+/** Runs the node until it ends, unless it would send plaintext by mistake. With `resources` it has a controller. */
+async function runConfigured(setup: Setup, node: Node, resources: boolean): Promise<number> {
+  const { options, conf, addresses, self } = setup
+  const { encrypted } = conf.totem
   if (options.authkey && !encrypted)
     return fail(`${conf.file}: --authkey requires encryption in the configuration: \`crypto_cipher: aes256\``, misuse)
   const remoteAddress = [...addresses.values()].find(address => !isLoopback(address))
@@ -121,56 +176,9 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
     )
   protectFromLoad(conf.system, log)
   try {
-    const { authkey } = options
-    const { knet, keyfiles } = await wireOf(conf, authkey, log)
-    const first = loaded({ conf, text }, addresses, { knet, keyfiles })
-    const live = await startLive({
-      node: made.node,
-      addresses,
-      port: conf.totem.port,
-      blockUnlisted: conf.totem.blockUnlistedIps,
-      folder,
-      seed: options.seed ?? Date.now() % 2 ** 32,
-      log,
-      observer: optimiseForTraffic,
-      names: first.nodes.names,
-      configuration: reloadableConfiguration({
-        first,
-        self,
-        authkey,
-        log,
-        objection: plaintextCheck(conf),
-        ...(satelliteList && { satellites: { file: options.satellites } }),
-        resources: cluster !== undefined,
-        watchdog: watchdog !== undefined,
-      }),
-      ipc: options.corosyncIpc === true,
-      ...(watchdog && { watchdog }),
-      ...(metrics && { metrics }),
-      ...(cluster && { members }),
-      ...(satelliteList && {
-        parenthood: { listing: withKey(satelliteList), satellite: await satelliteMachine(cluster !== undefined) },
-      }),
-      ...(keyfiles && { sealed: { cipher, keyfiles } }),
-      ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
-      ...(options.control !== undefined && { control: options.control }),
-      storeLimit: options.record || undefined,
-      ...(options.trace !== undefined && {
-        trace: options.trace,
-        traceLimit: options.traceLimit,
-        traceSecrets: options.traceSecrets === true,
-      }),
-    })
+    const live = await startLive(await liveOptions(setup, node, resources, log))
     logStalls(conf.totem.token, log)
-    const reload = () => void live.reload()
-    process.on('SIGHUP', reload)
-    // A node that a Node.js process forked stops when that parent disconnects.
-    if (process.connected) process.on('disconnect', live.stop)
-    const code = await untilEnded(live, log)
-    process.off('disconnect', live.stop)
-    if (process.connected) process.disconnect()
-    process.off('SIGHUP', reload)
-    return code
+    return await serve(live, log)
   } catch (error) {
     const { code, syscall, message } = error as NodeJS.ErrnoException
     return fail(
@@ -178,6 +186,68 @@ export async function run(given: Partial<NodeOptions>): Promise<number> {
       exitCodeOf(error),
     )
   }
+}
+
+async function liveOptions(
+  setup: Setup,
+  node: Node,
+  resources: boolean,
+  log: Log,
+): Promise<Parameters<typeof startLive>[0]> {
+  const { options, conf, text, addresses, self, members, folder, metrics, satelliteList, watchdog } = setup
+  const { authkey } = options
+  const { knet, keyfiles } = await wireOf(conf, authkey, log)
+  const first = loaded({ conf, text }, addresses, { knet, keyfiles })
+  return {
+    node,
+    addresses,
+    port: conf.totem.port,
+    blockUnlisted: conf.totem.blockUnlistedIps,
+    folder,
+    seed: options.seed ?? Date.now() % 2 ** 32,
+    log,
+    observer: optimiseForTraffic,
+    names: first.nodes.names,
+    configuration: reloadableConfiguration({
+      first,
+      self,
+      authkey,
+      log,
+      objection: plaintextCheck(conf),
+      ...(satelliteList && { satellites: { file: options.satellites } }),
+      resources,
+      watchdog: watchdog !== undefined,
+    }),
+    ipc: options.corosyncIpc === true,
+    ...(watchdog && { watchdog }),
+    ...(metrics && { metrics }),
+    ...(resources && { members }),
+    ...(satelliteList && {
+      parenthood: { listing: withKey(satelliteList), satellite: await satelliteMachine(resources) },
+    }),
+    ...(keyfiles && { sealed: { cipher: conf.totem.cipher, keyfiles } }),
+    ...(knet && { knet: { settings: knet, packets: packetSizes(conf) } }),
+    ...(options.control !== undefined && { control: options.control }),
+    storeLimit: options.record || undefined,
+    ...(options.trace !== undefined && {
+      trace: options.trace,
+      traceLimit: options.traceLimit,
+      traceSecrets: options.traceSecrets === true,
+    }),
+  }
+}
+
+/** Passes the signals of the process to a running node, and returns its exit code. */
+async function serve(live: Live, log: Log): Promise<number> {
+  const reload = () => void live.reload()
+  process.on('SIGHUP', reload)
+  // A node that a Node.js process forked stops when that parent disconnects.
+  if (process.connected) process.on('disconnect', live.stop)
+  const code = await untilEnded(live, log)
+  process.off('disconnect', live.stop)
+  if (process.connected) process.disconnect()
+  process.off('SIGHUP', reload)
+  return code
 }
 
 function promisesOf({ promises }: NodeOptions): Promises {

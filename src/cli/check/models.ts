@@ -1,0 +1,271 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { close } from '../../explore/model/close.ts'
+import { replay } from '../../explore/results/path.ts'
+import { Space } from '../../explore/world/space.ts'
+import { type Resumed, readCheckpoint } from '../../explore-runner/checkpoint-file.ts'
+import type { Explorable } from '../../explore-runner/earlier-checkpoint.ts'
+import {
+  type CheckLimits,
+  clearProgress,
+  exploreModel,
+  ink,
+  type ModelResult,
+} from '../../explore-runner/explore-models.ts'
+import type { Leader } from '../../explore-runner/mpi/leader.ts'
+import { announce } from '../../explore-runner/plan.ts'
+import { drawings, parseReportRequest, summaries, writeReports } from '../../explore-runner/reports.ts'
+import type { TModel } from '../../lang/typed.ts'
+import { checkJson } from '../../report/check-json.ts'
+import { checkText } from '../../report/check-text.ts'
+import { scenariosJson, scenariosText } from '../../report/scenarios.ts'
+import type { ScenarioResult } from '../../simulate/scenario.ts'
+import {
+  declaresModel,
+  linkMachines,
+  loadFiles,
+  loadModels,
+  loadSpecs,
+  type Source,
+  type Specs,
+  specFolder,
+} from '../../spec-loader/load.ts'
+import { printProblems } from '../../spec-loader/problems.ts'
+import { refuse } from '../shared/refuse.ts'
+import { codeOfWorst, exitCodes, misuse } from '../shared/verdict-code.ts'
+import type { CheckOptions } from './options.ts'
+import { playScenarios } from './play-scenarios.ts'
+import { selectModels } from './selection.ts'
+
+/** The state limit for a model without an expected verdict, in a run without targets. */
+const defaultMaxStates = 1_000_000
+
+interface Mode {
+  readonly options: CheckOptions
+  /** Standard output is reserved for JSON or a report. */
+  readonly quiet: boolean
+  /** A model passes if it matches its `expect`, whatever its verdict. */
+  readonly checksExpectations: boolean
+  /** The command has no targets. */
+  readonly isDefaultRun: boolean
+}
+
+interface Checked {
+  readonly model: TModel
+  readonly result: ModelResult
+}
+
+type Explorer = (model: TModel, limits: CheckLimits) => Promise<ModelResult>
+
+/** Explores the selected models, plays their scenarios, and returns the exit code. */
+export async function checkModels(
+  { targets, files, names }: Record<'targets' | 'files' | 'names', readonly string[]>,
+  options: CheckOptions,
+  leader: Leader | undefined,
+): Promise<number> {
+  let more: Source[]
+  try {
+    more = files.map(file => ({ module: path.parse(file).name, file, text: readFileSync(file, 'utf8') }))
+  } catch (error) {
+    return refuse((error as Error).message)
+  }
+  const specs = await specsFor(more, names, options.spec)
+  printProblems(specs)
+  if (!specs.program) return misuse
+  if (options.nightly && targets.length > 0) return refuse('--nightly takes no targets')
+  const single = (options.path ?? options.checkpoint ?? options.resume) !== undefined
+  const selection = selectModels(specs, { files, names, nightly: options.nightly === true, single })
+  if (typeof selection === 'string') return refuse(selection)
+  const { models } = selection
+  // Probes count only what this process runs.
+  const probed =
+    options.coverage !== undefined && !leader && options.resume === undefined
+      ? new (await import('../../evidence/instrumented.ts')).Instrumented(specs.program)
+      : undefined
+  const machineOf = probed?.machineOf ?? (await linkMachines(specs.program))
+  if (options.path !== undefined) return replayPath(specs, models, options.path, machineOf)
+  const wanted = (options.report ?? []).map(parseReportRequest)
+  const unknownFormat = wanted.indexOf(undefined)
+  if (unknownFormat >= 0)
+    return refuse(
+      `unknown report format ${options.report?.[unknownFormat]}; available: ${[...summaries, ...drawings].join(', ')}`,
+    )
+  // A report on standard output must not be mixed with other text.
+  const quiet = options.json === true || wanted.some(one => one?.file === undefined)
+  const conflict = searchConflict(options, models)
+  if (conflict !== undefined) return refuse(conflict)
+  let resume: Resumed | undefined
+  try {
+    resume = options.resume === undefined ? undefined : readCheckpoint(options.resume)
+  } catch (error) {
+    return refuse((error as Error).message)
+  }
+  const current = { models, program: specs.program, sources: specs.sources, machineOf }
+  const explorable = resume ? await resumedSpecs(resume, current) : current
+  const explore = await explorerOf(leader, explorable, resume)
+  const checksExpectations = options.expect === true || (targets.length === 0 && !quiet)
+  const mode: Mode = { options, quiet, checksExpectations, isDefaultRun: targets.length === 0 }
+  const results = await exploreEach(explorable.models, explore, selection.scenarios.length, mode)
+  if (typeof results === 'string') return refuse(results)
+  const played = playScenarios(selection.scenarios, specs.program, machineOf)
+  if (options.json) printJson(results, played)
+  else if (quiet && played.some(one => !one.ok)) process.stderr.write(scenariosText(played))
+  const reports = writeReports(
+    wanted.flatMap(one => one ?? []),
+    results.map(one => ({ ...one, closed: one.result.closed })),
+  )
+  const missed =
+    options.coverage !== undefined || options.strict
+      ? (await import('./coverage.ts')).showCoverage(results, explorable.sources, options, probed, quiet)
+      : 0
+  if (!quiet) printSummary(results, played, [...reports.map(file => `wrote ${file}`), ...selection.notes], mode)
+  return played.some(one => !one.ok) ? exitCodes.violated : exitCodeOf(results, missed, mode)
+}
+
+function specsFor(files: readonly Source[], names: readonly string[], folder: string | undefined): Promise<Specs> {
+  if (files.length === 0) return loadModels(names, folder)
+  if (names.every(name => files.some(file => declaresModel(file, name)))) return loadFiles(files, folder)
+  return specsWith(folder ?? specFolder(), files)
+}
+
+/** Returns the reason why these models cannot be searched with these options, if there is one. */
+function searchConflict(options: CheckOptions, models: readonly TModel[]): string | undefined {
+  if ((options.resume ?? options.checkpoint) !== undefined && models.length !== 1)
+    return '--checkpoint and --resume require exactly one model; name it after its file'
+  if (options.search === 'depth' && (options.resume ?? options.checkpoint) !== undefined)
+    return 'depth-first search does not support checkpoints'
+  if (options.symmetry || options.partialOrder) {
+    const other = conflicting(options)
+    if (other !== undefined) return `--symmetry and --partial-order cannot be combined with ${other}`
+  }
+  return undefined
+}
+
+/** Explores and prints the models in turn. Stops with a message at the first whose configuration is refused. */
+async function exploreEach(
+  models: readonly TModel[],
+  explore: Explorer,
+  scenarios: number,
+  { options, quiet, checksExpectations, isDefaultRun }: Mode,
+): Promise<Checked[] | string> {
+  const results: Checked[] = []
+  const progress = isDefaultRun && !quiet ? announce(models, scenarios) : undefined
+  for (const model of models) {
+    progress?.(model)
+    const found = await explore(model, {
+      ...(isDefaultRun && model.expect.verdict === undefined && { maxStates: defaultMaxStates }),
+      ...options,
+    })
+    clearProgress()
+    if (found.refused.length > 0) return `${model.name}: ${found.refused.join('; ')}`
+    const result = checksExpectations ? withDefaultExpectation(model, found) : found
+    results.push({ model, result })
+    if (!quiet) print(result, options.expect === true)
+  }
+  return results
+}
+
+function printJson(results: readonly Checked[], played: readonly ScenarioResult[]): void {
+  const json = {
+    ...checkJson(results.map(one => one.result)),
+    ...(played.length > 0 && { scenarios: scenariosJson(played) }),
+  }
+  process.stdout.write(`${JSON.stringify(json, null, 2)}\n`)
+}
+
+function printSummary(
+  results: readonly Checked[],
+  played: readonly ScenarioResult[],
+  notes: readonly string[],
+  { checksExpectations }: Mode,
+): void {
+  for (const note of notes) process.stdout.write(`${note}\n`)
+  process.stdout.write(scenariosText(played))
+  const met = results.filter(one => one.result.unmet.length === 0)
+  if (checksExpectations) process.stdout.write(`${met.length} of ${results.length} models match their \`expect\`\n`)
+}
+
+/** `missed` counts the gaps in the coverage, which fail only `--strict`. */
+function exitCodeOf(results: readonly Checked[], missed: number, { options, checksExpectations }: Mode): number {
+  if (checksExpectations) return results.some(one => one.result.unmet.length > 0) ? 1 : 0
+  const verdict = codeOfWorst(results.map(one => one.result.report.verdict))
+  return verdict === 0 && options.strict && missed > 0 ? exitCodes.vacuous : verdict
+}
+
+async function resumedSpecs({ checkpoint }: Resumed, current: Explorable): Promise<Explorable> {
+  const earlier = await (await import('../../explore-runner/earlier-checkpoint.ts')).earlierModel(checkpoint, current)
+  if (earlier)
+    process.stderr.write(`muster: an earlier release wrote the checkpoint: resuming with ${earlier.models[0]?.file}\n`)
+  return earlier ?? current
+}
+
+async function explorerOf(
+  leader: Leader | undefined,
+  explorable: Explorable,
+  resumed: Resumed | undefined,
+): Promise<Explorer> {
+  if (leader || (resumed && 'parts' in resumed))
+    return (await import('../../explore-runner/mpi/spread-models.ts')).spreadExplorer(leader, explorable, resumed)
+  const { program, machineOf } = explorable
+  return (model, limits) => exploreModel(model, program, machineOf, { ...limits, ...(resumed && { resumed }) })
+}
+
+/** A model without an expected verdict is expected to hold. */
+function withDefaultExpectation(model: TModel, result: ModelResult): ModelResult {
+  if (model.expect.verdict !== undefined || result.report.verdict === 'holds') return result
+  const unmet = `it has no \`expect\`, so it should hold; found ${result.report.verdict}`
+  return { ...result, unmet: [...result.unmet, unmet] }
+}
+
+/** Loads the specs of a folder together with further `.mu` files. A file that the folder has already is not loaded twice. */
+async function specsWith(folder: string, more: readonly Source[]): Promise<Specs> {
+  const shipped = await loadSpecs(folder)
+  const added = more.filter(one => !shipped.sources.some(known => known.text === one.text))
+  return added.length === 0 ? shipped : loadSpecs(folder, added)
+}
+
+function print(result: ModelResult, expecting: boolean): void {
+  const met = result.unmet.length === 0
+  if (expecting && met) {
+    const { model, verdict, distinct } = result.report
+    process.stdout.write(`ok  ${model}: ${verdict}, ${distinct} distinct, ${result.cpuSeconds.toFixed(2)} s CPU\n`)
+    return
+  }
+  process.stdout.write(checkText(result.report, result.cpuSeconds, ink()))
+  for (const one of result.notes) process.stdout.write(`  ${one}\n`)
+  if (result.report.reduced)
+    process.stdout.write(
+      `  partial order: ${result.report.reduced} states were expanded with a subset of their actions\n`,
+    )
+  for (const one of result.unmet) process.stdout.write(`  not as expected: ${one}\n`)
+}
+
+function replayPath(
+  specs: Specs,
+  models: readonly TModel[],
+  given: string,
+  machineOf: Parameters<typeof close>[2],
+): number {
+  const [model, second] = models
+  const path = given.split('/').map(Number)
+  if (!model || second) return refuse('--path requires exactly one model; name it after its file')
+  if (path.some(one => !Number.isSafeInteger(one) || one < 0))
+    return refuse('--path takes action indices such as 0/3/1')
+  const space = new Space(close(model, specs.program as NonNullable<Specs['program']>, machineOf), () => {})
+  const { steps, stuck } = replay(space, path)
+  const first = space.hasRoot ? 0 : 1
+  for (const [i, step] of steps.entries()) {
+    process.stdout.write(`${String(i + first).padStart(4)}. ${step.text}\n`)
+    for (const change of step.changes) process.stdout.write(`        ${change}\n`)
+  }
+  if (stuck)
+    return refuse(`step ${stuck.at + first}: there are ${stuck.choices} actions here, 0 to ${stuck.choices - 1}`)
+  return 0
+}
+
+function conflicting({ search, checkpoint, resume, workers }: CheckOptions): string | undefined {
+  if (search === 'depth') return '--search depth'
+  if (checkpoint !== undefined) return '--checkpoint'
+  if (resume !== undefined) return '--resume'
+  return (workers ?? 1) > 1 ? '--workers' : undefined
+}

@@ -1,0 +1,27 @@
+import type { CheckLimits } from '../../explore-runner/explore-models.ts'
+
+export interface CheckOptions extends Omit<CheckLimits, 'resumed'> {
+  readonly resume?: string
+  readonly json?: boolean
+  readonly faults?: number
+  readonly abandoned?: number
+  readonly promises?: 'manual' | 'corosync31'
+  readonly commands?: number
+  readonly searchOnly?: boolean
+  readonly fix?: boolean
+  readonly exact?: boolean
+  readonly live?: boolean
+  readonly state?: string
+  readonly matrix?: boolean
+  readonly nodes?: string
+  readonly candidates?: boolean
+  readonly spec?: string
+  readonly path?: string
+  readonly expect?: boolean
+  /** Selects the models that are too large for the default run. */
+  readonly nightly?: boolean
+  readonly report?: readonly string[]
+  /** Prints the coverage. Given a folder, it also writes the annotated specs there. */
+  readonly coverage?: string | true
+  readonly strict?: boolean
+}
