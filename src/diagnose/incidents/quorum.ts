@@ -36,40 +36,54 @@ export const quorumAccount: Narrator = (period, state, { cause, outcome: unknown
   const outcome = [[well, likely, ...unknown], !likely && claim(`But ${met}.`, joined)]
   // A start ends the shutdown before it.
   const isAsked = cause?.aspect === 'shutdown' && (cause.end?.order ?? Infinity) > first.order
+  const common = { cause, isAsked, advice, meaning, outcome }
+  return factOf(period, 'quorum-lost') ? lossOfQuorum(period, state, common) : startWithoutQuorum(period, state, common)
+}
+
+/** The parts that both accounts share. */
+interface Common extends Required<Pick<Draft, 'cause' | 'advice' | 'meaning' | 'outcome'>> {
+  /** The cause is a shutdown that was still in progress. */
+  readonly isAsked: boolean
+}
+
+function lossOfQuorum(period: Period, state: State, { cause, isAsked, advice, meaning, outcome }: Common): Draft {
+  const { node, first, end } = period
   // The last nodes of a cluster that is stopped one by one lose quorum before their turn.
   const isLastToStop =
     cause?.aspect === 'membership' &&
     state.causeAmong('shutdown', cause.first.node, first.at) &&
     state.first('node-shutdown', { node }, first.at, Math.min(first.at + minute, end?.at ?? Infinity))
-  if (factOf(period, 'quorum-lost')) {
-    const device = state.causeAmong('qnetd', node, first.at, 10 * minute)
-    const reload = cause ? undefined : state.first('reloaded', { host: node }, first.at - 2 * second, first.at)
-    const others = state
-      .all('quorum-lost', {}, first.at - skew, first.at + skew)
-      .filter(({ host }) => host !== node && ![host, node].includes(unnamedHost))
-    const isSilent =
-      state.first('operation-done') && state.all('planned', { node }, first.at - 10 * second).every(isOfFenceDevice)
-    const added = `It came with a reload of corosync.conf, which may have added a node${end ? ': quorum then waits until that has joined' : ' that has not joined'}.`
-    return {
-      advice,
-      outcome: [
-        ...outcome,
-        takeoverAfter(period, state),
-        end?.program !== 'status' && resumptionAfter(end, state),
-        cause?.aspect === 'membership' && strandedOn(cause.first.node, period, state),
-      ],
-      // The other stacks log what they stop, unless it ran on the lost nodes.
-      meaning: [
-        claim(`So did ${nodeList(others.map(({ host }) => host))}.`, ...others),
-        earlierLosses(period, cause, state),
-        ...(commands === ofProxmox || isSilent ? meaning : []),
-      ],
-      reasons: [device !== cause && say`At that time ${device?.first}.`, claim(added, reload)],
-      covers: device ? [device] : [],
-      ...((isAsked || isLastToStop) && !device && { severity: 'note' }),
-      ...(reload && end && { severity: 'change' }),
-    }
+  const device = state.causeAmong('qnetd', node, first.at, 10 * minute)
+  const reload = cause ? undefined : state.first('reloaded', { host: node }, first.at - 2 * second, first.at)
+  const others = state
+    .all('quorum-lost', {}, first.at - skew, first.at + skew)
+    .filter(({ host }) => host !== node && ![host, node].includes(unnamedHost))
+  const isSilent =
+    state.first('operation-done') && state.all('planned', { node }, first.at - 10 * second).every(isOfFenceDevice)
+  const added = `It came with a reload of corosync.conf, which may have added a node${end ? ': quorum then waits until that has joined' : ' that has not joined'}.`
+  return {
+    advice,
+    outcome: [
+      ...outcome,
+      takeoverAfter(period, state),
+      end?.program !== 'status' && resumptionAfter(end, state),
+      cause?.aspect === 'membership' && strandedOn(cause.first.node, period, state),
+    ],
+    // The other stacks log what they stop, unless it ran on the lost nodes.
+    meaning: [
+      claim(`So did ${nodeList(others.map(({ host }) => host))}.`, ...others),
+      earlierLosses(period, cause, state),
+      ...(commandsFor(first, state) === ofProxmox || isSilent ? meaning : []),
+    ],
+    reasons: [device !== cause && say`At that time ${device?.first}.`, claim(added, reload)],
+    covers: device ? [device] : [],
+    ...((isAsked || isLastToStop) && !device && { severity: 'note' }),
+    ...(reload && end && { severity: 'change' }),
   }
+}
+
+function startWithoutQuorum(period: Period, state: State, { cause, isAsked, advice, meaning, outcome }: Common): Draft {
+  const { node, first, end } = period
   const starts = state.all(['started', 'daemon-started', 'boot'], { host: node }, first.at - 2 * minute, first.at)
   const start =
     starts.findLast(({ kind }) => kind === 'started') ?? starts.find(({ name = '' }) => !subdaemon.test(name))

@@ -61,20 +61,23 @@ export function periodsIn(facts: readonly Fact[]): Period[] {
     if (of.includes('host') && !views.get(fact.host)?.push(period)) views.set(fact.host, [period])
   }
 
+  /** Lets a fact begin, prolong, end or repair the periods of its subject. */
+  function apply(aspect: Aspect, fact: Fact): void {
+    const { bad, good = [], of = ['node'], when, cures, repair } = aspects[aspect]
+    const subject = `${aspect} ${of.map(detail => fact[detail]).join(' ')}`
+    const isBad = bad.includes(fact.kind) && (when?.(fact) ?? true)
+    if (isBad) worsen(aspect, subject, fact)
+    const isGood = good.includes(fact.kind) && !(isBad && when)
+    for (const period of isGood || fact.kind === repair ? (latest.get(subject) ?? []) : []) {
+      if (isGood && !period.end && (cures?.(fact, period.facts) ?? true)) period.end = fact
+      if (fact.kind === repair && (period.end || repair !== 'node-joined')) period.repair ??= fact
+    }
+  }
+
   for (const fact of facts) {
     if (fact.kind === 'boot' || fact.kind === 'zeros' || fact.kind === 'started')
       for (const period of views.get(fact.host)?.splice(0) ?? []) if (!period.end) period.restart = fact
-    for (const { aspect } of aspectsByKind.get(fact.kind) ?? []) {
-      const { bad, good = [], of = ['node'], when, cures, repair } = aspects[aspect]
-      const subject = `${aspect} ${of.map(detail => fact[detail]).join(' ')}`
-      const isBad = bad.includes(fact.kind) && (when?.(fact) ?? true)
-      if (isBad) worsen(aspect, subject, fact)
-      const isGood = good.includes(fact.kind) && !(isBad && when)
-      for (const period of isGood || fact.kind === repair ? (latest.get(subject) ?? []) : []) {
-        if (isGood && !period.end && (cures?.(fact, period.facts) ?? true)) period.end = fact
-        if (fact.kind === repair && (period.end || repair !== 'node-joined')) period.repair ??= fact
-      }
-    }
+    for (const { aspect } of aspectsByKind.get(fact.kind) ?? []) apply(aspect, fact)
   }
   return all
 }

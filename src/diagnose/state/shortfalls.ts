@@ -83,28 +83,47 @@ function followed(first: Fact, state: State, until: number): Shortfall | undefin
 
 /** Follows the later decisions until a result ends a shortfall. Any node can make up for a resource or a role, but not for an instance. */
 function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): Shortfall | undefined {
-  const { resource, action, first } = shortfall
-  const isInstance = action === 'start' && state.clones.has(resource)
-  let [chosen, node]: [Fact | undefined, string] = [undefined, first.node]
+  const isInstance = isOfInstance(shortfall, state)
+  let [chosen, node]: [Fact | undefined, string] = [undefined, shortfall.first.node]
   for (const fact of later) {
     if (isInstance && fact.node !== node) continue
-    const isNew = precedes(first, fact) || fact === first
-    if (isDecision(fact)) {
-      if (actionOf(fact) !== action || !(isNew || fact.kind === 'planned')) continue
-      const unseen = chosen && mayBeDone(chosen, fact, state) ? chosen : undefined
-      if ((fact.action === 'Stop' && isInstance) || (unseen && showsResult(fact, unseen))) return undefined
-      if (unseen && targetOf(fact) === targetOf(unseen)) continue
+    const effect = (isDecision(fact) ? effectOfDecision : effectOfResult)(fact, shortfall, chosen, state)
+    if (effect === 'voids') return undefined
+    if (effect === 'ends') return { ...shortfall, chosen, end: fact }
+    if (effect === 'redirects') {
       chosen = /^(?:Stop|Demote)$/.test(fact.action ?? '') ? undefined : fact
       node = targetOf(fact)
-    } else if (fact.kind === 'operation-done') {
-      if (fact.action === action && (isNew || !isUndone(fact, state))) return { ...shortfall, chosen, end: fact }
-    } else if (isFresh(fact, first, chosen)) {
-      if (fact.kind === 'running' && (action === 'start' || fact.value)) return { ...shortfall, chosen, end: fact }
-      // A monitor fails only after the resource has run.
-      if (chosen && fact.action === 'monitor' && fact.kind !== 'running') return undefined
     }
   }
   return { ...shortfall, chosen }
+}
+
+function isOfInstance({ resource, action }: Shortfall, state: State): boolean {
+  return action === 'start' && state.clones.has(resource)
+}
+
+/** The effect of a fact on a shortfall. It is void if the action is no longer wanted, or was done without a line that shows it. */
+type Effect = 'none' | 'redirects' | 'ends' | 'voids'
+
+function effectOfDecision(fact: Fact, shortfall: Shortfall, chosen: Fact | undefined, state: State): Effect {
+  if (actionOf(fact) !== shortfall.action || !(isSince(shortfall.first, fact) || fact.kind === 'planned')) return 'none'
+  if (fact.action === 'Stop' && isOfInstance(shortfall, state)) return 'voids'
+  if (!chosen || !mayBeDone(chosen, fact, state)) return 'redirects'
+  if (showsResult(fact, chosen)) return 'voids'
+  return targetOf(fact) === targetOf(chosen) ? 'none' : 'redirects'
+}
+
+function effectOfResult(fact: Fact, { action, first }: Shortfall, chosen: Fact | undefined, state: State): Effect {
+  if (fact.kind === 'operation-done')
+    return fact.action === action && (isSince(first, fact) || !isUndone(fact, state)) ? 'ends' : 'none'
+  if (!isFresh(fact, first, chosen)) return 'none'
+  if (fact.kind === 'running') return action === 'start' || fact.value ? 'ends' : 'none'
+  // A monitor fails only after the resource has run.
+  return chosen && fact.action === 'monitor' ? 'voids' : 'none'
+}
+
+function isSince(first: Fact, fact: Fact): boolean {
+  return fact === first || precedes(first, fact)
 }
 
 /** Whether a decision may have been carried out by the time of a later one, since its node's log is missing and it has not failed. */

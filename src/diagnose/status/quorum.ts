@@ -185,65 +185,17 @@ function ofSplit(alone: readonly Votes[]): readonly Trouble[] {
 
 const links = 'corosync-cfgtool -s here, and systemctl status corosync on the missing nodes'
 
-function ofQuorum(
-  { at, lines, field, total, expected, needed, quorate, isOfMuster }: Votes,
-  isProxmox: boolean,
-): readonly Trouble[] {
-  const flags = field('Flags')
+function ofQuorum(output: Votes, isProxmox: boolean): readonly Trouble[] {
+  const { at, lines, field, total, expected, needed, quorate } = output
   const isVoting = field('State') === 'Connected' && field('Last poll call').endsWith('(cast vote)')
   if (quorate && isVoting && Number.isNaN(total))
     return [trouble('note', at, 'Quorate: corosync-qdevice is connected to qnetd, and casts its vote.')]
-  const device = ofDevice(lines, flags.includes('Qdevice'))
-  if (Number.isNaN(total + expected + needed)) {
-    const cause = 'Too many voters are down or out of reach, or wait_for_all still waits for one.'
-    const meaning =
-      quorate === undefined
-        ? 'The output of the votes is incomplete.'
-        : `${quorate ? 'Quorate' : 'No quorum'}; ${Number.isNaN(total) ? 'the number of votes present is not shown' : `the total of the votes is ${total}, and the rest of the count is incomplete`}.`
-    return [
-      ofKind(
-        quorate === false ? 'inquorate' : undefined,
-        trouble(
-          quorate === false ? 'error' : 'open',
-          at,
-          quorate === false ? `${meaning} ${cause}` : meaning,
-          'corosync-quorumtool -s',
-        ),
-      ),
-      ...device,
-    ]
-  }
-  const votes = `${total} of ${expected} votes are present, and quorum needs ${needed}`
-  const isByMajority = !isOfMuster && !/LastManStanding|AutoTieBreaker/.test(flags)
-  const isPair = expected === 2 && needed === 2 && isByMajority
-  const pair = isPair
-    ? ' With two votes, neither node has quorum alone: that needs a third vote, as of a quorum device.'
-    : ''
-  if (!quorate) {
-    const blocked = `No quorum, so activity is blocked${isProxmox ? ', /etc/pve is read-only and no guest starts' : ''}: ${votes}`
-    const report = (rest: string, next = links) => [
-      about('no-quorum', { ...trouble('error', at, blocked + rest, next), kind: 'inquorate', detail: votes + rest }),
-      ...device,
-    ]
-    if (flags.includes('WaitForAll') && total >= needed)
-      return report(
-        ', but wait_for_all withholds it until all nodes have been seen together. That applies after each start, and two_node switches it on.',
-      )
-    if (total >= needed)
-      return report(
-        '. The votes would suffice, so an option such as wait_for_all withholds it, or the ring is changing.',
-      )
-    const cause = `The other voters are down or out of reach${field('Nodes') === '1' && expected > 2 ? ', or this node is cut off' : ''}.`
-    if (device.length > 0)
-      return report(
-        `. ${cause} The quorum device gives no vote either: ${field('State') === 'Connected' ? 'qnetd has withheld it, usually for another partition' : 'it is out of reach, or has voted for another partition'}.`,
-      )
-    const rest = `. ${cause}${pair} If the cluster should not have ${expected} votes, look for a removed node in corosync.conf.`
-    const lower = isProxmox ? `pvecm expected ${total}` : `corosync-quorumtool -e ${total}`
-    return report(rest, `${links}; only if those are surely off, ${lower}`)
-  }
-  if (total >= expected) return [trouble('note', at, `Quorate: ${votes}.${pair}`), ...device]
-  const margin = total === needed && isByMajority ? ', so the loss of one more vote ends quorum' : ''
+  const device = ofDevice(lines, field('Flags').includes('Qdevice'))
+  if (Number.isNaN(total + expected + needed)) return [ofIncompleteCount(output), ...device]
+  if (!quorate) return [ofLostQuorum(output, { isProxmox, hasDeviceTrouble: device.length > 0 }), ...device]
+  const votes = countText(output)
+  if (total >= expected) return [trouble('note', at, `Quorate: ${votes}.${pairRemark(output)}`), ...device]
+  const margin = total === needed && isByMajority(output) ? ', so the loss of one more vote ends quorum' : ''
   const cause = device.length > 0 ? '' : ' The other voters are down or out of reach.'
   // The device comes first, as the cause of a missing vote.
   return [
@@ -253,6 +205,62 @@ function ofQuorum(
       trouble('error', at, `Quorate, but only ${votes}${margin}.${cause}`, device.length > 0 ? undefined : links),
     ),
   ]
+}
+
+function ofIncompleteCount({ at, total, quorate }: Votes): Trouble {
+  const cause = 'Too many voters are down or out of reach, or wait_for_all still waits for one.'
+  const meaning =
+    quorate === undefined
+      ? 'The output of the votes is incomplete.'
+      : `${quorate ? 'Quorate' : 'No quorum'}; ${Number.isNaN(total) ? 'the number of votes present is not shown' : `the total of the votes is ${total}, and the rest of the count is incomplete`}.`
+  return ofKind(
+    quorate === false ? 'inquorate' : undefined,
+    trouble(
+      quorate === false ? 'error' : 'open',
+      at,
+      quorate === false ? `${meaning} ${cause}` : meaning,
+      'corosync-quorumtool -s',
+    ),
+  )
+}
+
+function ofLostQuorum(
+  output: Votes,
+  { isProxmox, hasDeviceTrouble }: { isProxmox: boolean; hasDeviceTrouble: boolean },
+): Trouble {
+  const { at, field, total, expected, needed } = output
+  const votes = countText(output)
+  const blocked = `No quorum, so activity is blocked${isProxmox ? ', /etc/pve is read-only and no guest starts' : ''}: ${votes}`
+  const report = (rest: string, next = links) =>
+    about('no-quorum', { ...trouble('error', at, blocked + rest, next), kind: 'inquorate', detail: votes + rest })
+  if (field('Flags').includes('WaitForAll') && total >= needed)
+    return report(
+      ', but wait_for_all withholds it until all nodes have been seen together. That applies after each start, and two_node switches it on.',
+    )
+  if (total >= needed)
+    return report('. The votes would suffice, so an option such as wait_for_all withholds it, or the ring is changing.')
+  const cause = `The other voters are down or out of reach${field('Nodes') === '1' && expected > 2 ? ', or this node is cut off' : ''}.`
+  if (hasDeviceTrouble)
+    return report(
+      `. ${cause} The quorum device gives no vote either: ${field('State') === 'Connected' ? 'qnetd has withheld it, usually for another partition' : 'it is out of reach, or has voted for another partition'}.`,
+    )
+  const rest = `. ${cause}${pairRemark(output)} If the cluster should not have ${expected} votes, look for a removed node in corosync.conf.`
+  const lower = isProxmox ? `pvecm expected ${total}` : `corosync-quorumtool -e ${total}`
+  return report(rest, `${links}; only if those are surely off, ${lower}`)
+}
+
+function countText({ total, expected, needed }: Votes): string {
+  return `${total} of ${expected} votes are present, and quorum needs ${needed}`
+}
+
+function isByMajority({ isOfMuster, field }: Votes): boolean {
+  return !isOfMuster && !/LastManStanding|AutoTieBreaker/.test(field('Flags'))
+}
+
+function pairRemark(output: Votes): string {
+  return output.expected === 2 && output.needed === 2 && isByMajority(output)
+    ? ' With two votes, neither node has quorum alone: that needs a third vote, as of a quorum device.'
+    : ''
 }
 
 /** The column Qdevice has A or NA (the daemon is alive), V or NV (it votes), or NR (not registered). */

@@ -86,89 +86,35 @@ export function uncleanAmong(nodes: View['nodes']): readonly string[] {
 const listingCommand =
   /(?:^|[$#] )(?:sudo )?((?:pcs (?:status|resource)(?: status| resources| show)?|crm status|crm_mon)(?: -\S+){0,4})$/
 
+type IndentedLine = Line & { readonly indent: number }
+
 /** Splits the lines into views, since a text may hold the status of several nodes in turn. */
-export function viewsOf(lines: readonly (Line & { readonly indent: number })[]): readonly View[] {
+export function viewsOf(lines: readonly IndentedLine[]): readonly View[] {
   const views: View[] = []
   let view: View | undefined
   let node: string | undefined
   let set: Container | undefined
   let lastCommand: string | undefined
   for (const at of lines) {
-    const { text, indent } = at
-    const dc = statusLine.dc(text)
-    const [, cluster] = /^Cluster name: (\S+)$/.exec(text) ?? []
-    const command = listingCommand.exec(text)?.[1]
+    const command = listingCommand.exec(at.text)?.[1]
     const isRepeated =
       command !== undefined && command === lastCommand && (view?.instances.length !== 0 || view.nodes.size > 0)
     lastCommand = command ?? lastCommand
-    if (
-      !view ||
-      (dc && view.coordinator) ||
-      isRepeated ||
-      (cluster && view.coordinator) ||
-      (view.nodes.size > 0 && view.updated !== undefined && text.startsWith('Last updated:')) ||
-      text === 'Current cluster status:' ||
-      view.lines[0]?.file !== at.file
-    ) {
+    if (!view || isRepeated || beginsNextView(view, at)) {
       view = { lines: [], nodes: new Map(), doubled: [], instances: [], failures: [], bans: [], attributes: [] }
       views.push(view)
       node = undefined
     }
     view.lines.push(at)
-    if (dc) view.coordinator = { at, name: dc.name, quorate: !dc.inquorate }
-    if (cluster) view.cluster = cluster
-    const updated = text.startsWith('Last updated: ') ? dateIn(text.replace('Last updated: ', '')) : undefined
-    if (updated !== undefined) view.updated = updated
-    if (/^No active resources/i.test(text)) view.isIdle = true
-    if (/^Active resources:/i.test(text)) view.listsActive = true
-    const host = statusLine.nodeState(text)
-    const { nodes = '', state = '', type = '' } = host ?? statusLine.nodeList(text) ?? {}
-    for (const one of namesIn(nodes)) {
-      const earlier = view.nodes.get(one)
-      // A second output without a heading lists the nodes again, but not in the next lines.
-      if (earlier && at.line - earlier.at.line <= 3 && earlier.state !== state.toLowerCase())
-        view.doubled.push({ at: earlier.at, node: one })
-      view.nodes.set(one, { at, state: state.toLowerCase(), isRemote: type !== '' })
-    }
-    // A heading of all resources ends the section of a node.
-    if (/resources:$/i.test(text) && text !== 'Resources:') node = undefined
-    node = host ? namesIn(host.nodes)[0] : (statusLine.nodeHeading(text)?.node ?? node)
-    const listed = statusLine.instances(text)
-    if (set && indent <= set.indent && !listed) set = undefined
-    const opened = statusLine.clone(text) ?? statusLine.bundle(text)
-    if (opened?.id)
-      set = {
-        at,
-        name: opened.id,
-        member: opened.member || undefined,
-        indent,
-        promotable: /^Master|promotable/.test(text),
-      }
-    if (listed && set) {
-      const words = listed.role + listed.remark
-      view.instances.push({ at, resource: set.member ?? set.name, nodes: namesIn(listed.nodes), words, set })
-    }
-    const primitive = statusLine.primitive(text)
-    const known = view.nodes
-    if (primitive?.agent) {
-      const { id: resource, agent, state: words } = primitive
-      // The last line of a pasted output may end within the name of a node.
-      const isCut = (name: string) => at === lines.at(-1) && known.size > 0 && !known.has(name)
-      // Words behind the name of a known node are a person's remark, unless they name a node too.
-      const [first = '', ...more] = namesIn(words).filter(name => !isCut(name))
-      const named = [first, ...more.filter(name => words.includes('[') || !known.has(first) || known.has(name))].filter(
-        Boolean,
-      )
-      view.instances.push({ at, resource, agent, nodes: named.length === 0 && node ? [node] : named, words, set })
-    }
+    readHeader(view, at)
+    readNodes(view, at)
+    node = sectionAfter(node, at)
+    set = containerAfter(set, at)
+    view.instances.push(...listedInstances(at, set))
+    view.instances.push(...primitiveInstances(at, view.nodes, { node, set, isLast: at === lines.at(-1) }))
     const failure = failedAction(at)
     if (failure) view.failures.push(failure)
-    const { id = '', threshold, count } = statusLine.failCount(text) ?? {}
-    if (count && node && Number(threshold) > 0 && !(Number(count) < Number(threshold)))
-      view.bans.push({ at, resource: id.replace(/:\d+$/, ''), node, count })
-    const attribute = statusLine.attribute(text)
-    if (attribute?.value && node)
-      view.attributes.push({ at, node, name: attribute.name, value: attribute.value.replace(/ .*/, '') })
+    if (node) readNodeDetails(view, at, node)
   }
   return withSeparateFailures(views).filter(
     one =>
@@ -176,6 +122,100 @@ export function viewsOf(lines: readonly (Line & { readonly indent: number })[]):
       one.nodes.size + one.instances.length + one.failures.length > 0 ||
       one.lines.some(({ text }) => readFencingEntry(text)),
   )
+}
+
+const clusterName = /^Cluster name: (\S+)$/
+
+function beginsNextView(view: View, { text, file }: Line): boolean {
+  if (view.coordinator && (statusLine.dc(text) || clusterName.test(text))) return true
+  if (view.nodes.size > 0 && view.updated !== undefined && text.startsWith('Last updated:')) return true
+  return text === 'Current cluster status:' || view.lines[0]?.file !== file
+}
+
+function readHeader(view: View, at: Line): void {
+  const { text } = at
+  const dc = statusLine.dc(text)
+  const [, cluster] = clusterName.exec(text) ?? []
+  if (dc) view.coordinator = { at, name: dc.name, quorate: !dc.inquorate }
+  if (cluster) view.cluster = cluster
+  const updated = text.startsWith('Last updated: ') ? dateIn(text.replace('Last updated: ', '')) : undefined
+  if (updated !== undefined) view.updated = updated
+  if (/^No active resources/i.test(text)) view.isIdle = true
+  if (/^Active resources:/i.test(text)) view.listsActive = true
+}
+
+function readNodes(view: View, at: Line): void {
+  const { text } = at
+  const { nodes = '', state = '', type = '' } = statusLine.nodeState(text) ?? statusLine.nodeList(text) ?? {}
+  for (const one of namesIn(nodes)) {
+    const earlier = view.nodes.get(one)
+    // A second output without a heading lists the nodes again, but not in the next lines.
+    if (earlier && at.line - earlier.at.line <= 3 && earlier.state !== state.toLowerCase())
+      view.doubled.push({ at: earlier.at, node: one })
+    view.nodes.set(one, { at, state: state.toLowerCase(), isRemote: type !== '' })
+  }
+}
+
+/** Returns the node whose section is open after a line. A heading of all resources ends the section. */
+function sectionAfter(node: string | undefined, { text }: Line): string | undefined {
+  const host = statusLine.nodeState(text)
+  if (host) return namesIn(host.nodes)[0]
+  const isOver = /resources:$/i.test(text) && text !== 'Resources:'
+  return statusLine.nodeHeading(text)?.node ?? (isOver ? undefined : node)
+}
+
+/** Returns the clone or bundle that is open after a line. */
+function containerAfter(set: Container | undefined, at: IndentedLine): Container | undefined {
+  const { text, indent } = at
+  const opened = statusLine.clone(text) ?? statusLine.bundle(text)
+  if (opened?.id)
+    return {
+      at,
+      name: opened.id,
+      member: opened.member || undefined,
+      indent,
+      promotable: /^Master|promotable/.test(text),
+    }
+  return set && indent <= set.indent && !statusLine.instances(text) ? undefined : set
+}
+
+/** Reads a line of a clone such as `Started: [ a b ]`. */
+function listedInstances(at: Line, set: Container | undefined): Instance[] {
+  const listed = statusLine.instances(at.text)
+  if (!listed || !set) return []
+  return [
+    { at, resource: set.member ?? set.name, nodes: namesIn(listed.nodes), words: listed.role + listed.remark, set },
+  ]
+}
+
+/** Reads the line of a primitive. If that names no node, it belongs to the node in whose section it is. */
+function primitiveInstances(
+  at: Line,
+  known: View['nodes'],
+  { node, set, isLast }: { node: string | undefined; set: Container | undefined; isLast: boolean },
+): Instance[] {
+  const primitive = statusLine.primitive(at.text)
+  if (!primitive?.agent) return []
+  const { id: resource, agent, state: words } = primitive
+  // The last line of a pasted output may end within the name of a node.
+  const isCut = (name: string) => isLast && known.size > 0 && !known.has(name)
+  // Words behind the name of a known node are a person's remark, unless they name a node too.
+  const [first = '', ...more] = namesIn(words).filter(name => !isCut(name))
+  const named = [first, ...more.filter(name => words.includes('[') || !known.has(first) || known.has(name))].filter(
+    Boolean,
+  )
+  return [{ at, resource, agent, nodes: named.length === 0 && node ? [node] : named, words, set }]
+}
+
+/** Reads a fail count or an attribute in the section of a node. */
+function readNodeDetails(view: View, at: Line, node: string): void {
+  const { text } = at
+  const { id = '', threshold, count } = statusLine.failCount(text) ?? {}
+  if (count && Number(threshold) > 0 && !(Number(count) < Number(threshold)))
+    view.bans.push({ at, resource: id.replace(/:\d+$/, ''), node, count })
+  const attribute = statusLine.attribute(text)
+  if (attribute?.value)
+    view.attributes.push({ at, node, name: attribute.name, value: attribute.value.replace(/ .*/, '') })
 }
 
 /** The failed actions of a status may have been saved apart from it. They belong to the view that shows their resource as failed or stopped. */

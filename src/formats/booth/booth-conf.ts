@@ -40,6 +40,8 @@ interface BoothSystem {
   readonly keySize?: (path: string) => number | 'missing' | undefined
 }
 
+type Setting = Extract<ReturnType<typeof boothLines>[number], { key: string }>
+
 export const largestFile = 1024 * 1024
 const maxTicketName = 63
 /** The maximum length of a configuration's name, and of a ticket name on the command line of `booth`. */
@@ -97,15 +99,14 @@ export function readBoothConf(
     current = Object.assign(defaultTicket(name, at), { expire, timeout, retries, manual })
     tickets.push(current)
   }
-
-  for (const line of boothLines(text)) {
-    if ('wrong' in line) {
-      refuse(line.at, line.wrong, line.hint)
-      continue
-    }
-    const { key, value, at, valueAt } = line
+  const setTicketKey = ({ key, value, at, valueAt }: Setting) => {
+    if (!current) return refuse(at, `${key} belongs to a ticket, and there is none above it`, 'move it below `ticket`')
+    const wrong = readTicketKey(current, key, value, valueAt)
+    if (wrong) refuse(valueAt, wrong.message, wrong.hint)
+  }
+  const setGlobalKey = ({ key, value, at, valueAt }: Setting) => {
     const before = spans.get(key)
-    if (!ticketKeys.has(key)) spans.set(key, valueAt)
+    spans.set(key, valueAt)
     if (key === 'site' || key === 'arbitrator') addMember(key, value, valueAt)
     else if (key === 'ticket') addTicket(value, valueAt)
     else if (key === 'port') given.port = readLeadingInt(value)
@@ -117,14 +118,13 @@ export function readBoothConf(
     else if (key === 'transport') {
       if (before) refuse(at, 'boothd accepts `transport` only once')
       if (!/^udp$/i.test(value)) refuse(valueAt, `boothd cannot run over ${value}`, 'transport = UDP')
-    } else if (!ignored.has(key)) {
-      if (!ticketKeys.has(key)) refuse(at, `unknown key ${key}`, lowerCaseHint(key))
-      else if (!current) refuse(at, `${key} belongs to a ticket, and there is none above it`, 'move it below `ticket`')
-      else {
-        const wrong = readTicketKey(current, key, value, valueAt)
-        if (wrong) refuse(valueAt, wrong.message, wrong.hint)
-      }
-    }
+    } else if (!ignored.has(key)) refuse(at, `unknown key ${key}`, lowerCaseHint(key))
+  }
+
+  for (const line of boothLines(text)) {
+    if ('wrong' in line) refuse(line.at, line.wrong, line.hint)
+    else if (ticketKeys.has(line.key)) setTicketKey(line)
+    else setGlobalKey(line)
   }
   checkTiming(true)
   if (given.authfile !== undefined) {

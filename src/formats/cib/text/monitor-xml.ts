@@ -43,25 +43,15 @@ export function monitorText(xml: string): string {
 }
 
 function lineOf({ name, values: a }: Open, open: readonly Open[]): string | undefined {
-  const parent = open.at(-1)
   switch (name) {
     case 'current_dc':
-      return a.present === 'true'
-        ? `Current DC: ${a.name} - partition ${a.with_quorum === 'true' ? 'with' : 'WITHOUT'} quorum`
-        : 'Current DC: NONE'
+      return coordinatorLine(a)
     case 'nodes_configured':
       return a.number === '0' ? '0 nodes configured' : undefined
     case 'cluster_options':
-      if (a['stop-all-resources'] === 'true' && a['maintenance-mode'] !== 'true') return keepsStopped
-      return a['maintenance-mode'] === 'true' ? '*** Resource management is DISABLED ***' : propertiesOf(a)
+      return optionsLine(a)
     case 'node':
-      if (parent?.name === 'nodes')
-        return `${a.type === 'remote' ? 'Remote' : ''}Node ${a.name}: ${stateOf(a)}${/^(?:red|yellow)$/.test(a.health ?? '') ? ` (health is ${a.health?.toUpperCase()})` : ''}`
-      if (parent?.name !== 'resource') return `Node: ${a.name}:`
-      // A resource that is active on several nodes has one line, as in the text.
-      return parent.nodes.length === Number(parent.values.nodes_running_on ?? 1)
-        ? resourceLine(parent.values, parent.nodes)
-        : undefined
+      return nodeLine(a, open.at(-1))
     case 'resources':
       return 'Active Resources:'
     case 'clone':
@@ -79,12 +69,37 @@ function lineOf({ name, values: a }: Open, open: readonly Open[]): string | unde
     case 'failure':
       return `${a.op_key ?? a.id} on ${a.node} '${a.exitstatus}' (${a.exitcode}): status='${a.status}', exitreason='${a.exitreason}', last-rc-change='${a['last-rc-change'] ?? ''}'`
     case 'fence_event':
-      return `${a.action} of ${a.target} ${a.status === 'success' ? 'successful' : a.status}${a['exit-reason'] ? ` (${a['exit-reason']})` : ''}: delegate=${a.delegate ?? ''}, client=${a.client ?? ''}, origin=${a.origin ?? ''}, completed='${a.completed ?? ''}'`
+      return fencingLine(a)
     case 'ticket':
       return `${a.id} ${a.status}${a.standby === 'true' ? ' [standby]' : ''}`
     default:
       return undefined
   }
+}
+
+function coordinatorLine(a: Values): string {
+  return a.present === 'true'
+    ? `Current DC: ${a.name} - partition ${a.with_quorum === 'true' ? 'with' : 'WITHOUT'} quorum`
+    : 'Current DC: NONE'
+}
+
+function optionsLine(a: Values): string | undefined {
+  if (a['stop-all-resources'] === 'true' && a['maintenance-mode'] !== 'true') return keepsStopped
+  return a['maintenance-mode'] === 'true' ? '*** Resource management is DISABLED ***' : propertiesOf(a)
+}
+
+function nodeLine(a: Values, parent: Open | undefined): string | undefined {
+  if (parent?.name === 'nodes')
+    return `${a.type === 'remote' ? 'Remote' : ''}Node ${a.name}: ${stateOf(a)}${/^(?:red|yellow)$/.test(a.health ?? '') ? ` (health is ${a.health?.toUpperCase()})` : ''}`
+  if (parent?.name !== 'resource') return `Node: ${a.name}:`
+  // A resource that is active on several nodes has one line, as in the text.
+  return parent.nodes.length === Number(parent.values.nodes_running_on ?? 1)
+    ? resourceLine(parent.values, parent.nodes)
+    : undefined
+}
+
+function fencingLine(a: Values): string {
+  return `${a.action} of ${a.target} ${a.status === 'success' ? 'successful' : a.status}${a['exit-reason'] ? ` (${a['exit-reason']})` : ''}: delegate=${a.delegate ?? ''}, client=${a.client ?? ''}, origin=${a.origin ?? ''}, completed='${a.completed ?? ''}'`
 }
 
 /** Prints only values that differ from the default: the parser takes any stonith-enabled to mean that the devices are shown. */
