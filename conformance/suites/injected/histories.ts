@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs'
 import path from 'node:path'
+import type { Diagnosis } from '../../../src/diagnose/diagnosis.ts'
 import type { Answer } from '../../../src/diagnose/incidents/answer.ts'
 import { reportDiagnosis } from '../../../src/diagnose/report/text.ts'
 import type { Told } from '../../../src/diagnose/told.ts'
@@ -71,13 +72,20 @@ async function mistakesInHistory(
       const faults = answers.filter(({ severity }) => severity === 'fault')
       for (const { text, told } of faults.flatMap(one => statementsOf(one)))
         if (told.some(one => roundOf(one) !== step / 2)) note(`cites another fault: ${text}`)
-      if (host) continue
-      if (step < now) for (const one of faults) if (!one.ended) note(`not over after its repair: ${one.text}`)
-      const lead = faults[0]?.what[0]?.text ?? ''
-      if (step === now && !reportDiagnosis(diagnosis, false).split('\n\n')[0]?.includes(lead)) note(`hidden: ${lead}`)
+      if (!host) (step < now ? unended(faults) : hidden(faults, diagnosis)).forEach(note)
     }
   }
   return [...mistakes.values()]
+}
+
+function unended(repaired: readonly Answer[]): string[] {
+  return repaired.filter(one => !one.ended).map(one => `not over after its repair: ${one.text}`)
+}
+
+/** Returns a mistake if the first paragraph of the report lacks the latest fault. */
+function hidden(latest: readonly Answer[], diagnosis: Diagnosis): string[] {
+  const lead = latest[0]?.what[0]?.text ?? ''
+  return reportDiagnosis(diagnosis, false).split('\n\n')[0]?.includes(lead) ? [] : [`hidden: ${lead}`]
 }
 
 /**

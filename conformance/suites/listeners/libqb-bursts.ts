@@ -73,25 +73,38 @@ export async function libqbBurst(burst: Burst, ms: number, r: Random): Promise<n
     return bytes
   }
 
+  /** Returns the old connection, or a new one if that is closed. */
+  function reopened(old: number, service: string, number: number): number {
+    const isOpen = old !== 0 && qb.isConnected(old) !== 0
+    if (old !== 0 && !isOpen) qb.disconnect(old)
+    return isOpen ? old : open(service, number)
+  }
+
+  function sendRequests(handle: number, service: string): void {
+    for (let i = 0; i < (burst === 'pipelined' ? pipeline : 1); i++) {
+      const valid = r.pick(requests[service] as readonly Buffer[])
+      const isMulticast = service === 'cpg' && valid.readInt32LE(0) === cpg.mcast
+      if (isMulticast && multicast > maxMulticastBytes) continue
+      if (isMulticast) multicast += valid.length
+      const bytes = burst === 'malformed' ? malformed(valid) : valid
+      if (qb.send(handle, bytes, bytes.length) < 0) break
+      reached++
+    }
+  }
+
+  function drain(handle: number): void {
+    for (const read of [qb.receive, qb.event]) while (read(handle, inbox, inbox.length, 0) > 0);
+  }
+
   for (const end = performance.now() + ms; performance.now() < end; await sleep(burst === 'slow' ? 10 : 1))
     for (const [number, old] of handles.entries()) {
       const service = services[number % services.length] as string
       if ((burst === 'slow' || burst === 'malformed') && halfOpen.length < maxHalfOpen) openHalf()
-      const isOpen = old !== 0 && qb.isConnected(old) !== 0
-      if (old !== 0 && !isOpen) qb.disconnect(old)
-      const handle = isOpen ? old : open(service, number)
+      const handle = reopened(old, service, number)
       handles[number] = handle
       if (!handle) continue
-      for (let i = 0; i < (burst === 'pipelined' ? pipeline : 1); i++) {
-        const valid = r.pick(requests[service] as readonly Buffer[])
-        const isMulticast = service === 'cpg' && valid.readInt32LE(0) === cpg.mcast
-        if (isMulticast && multicast > maxMulticastBytes) continue
-        if (isMulticast) multicast += valid.length
-        const bytes = burst === 'malformed' ? malformed(valid) : valid
-        if (qb.send(handle, bytes, bytes.length) < 0) break
-        reached++
-      }
-      if (burst !== 'slow') for (const read of [qb.receive, qb.event]) while (read(handle, inbox, inbox.length, 0) > 0);
+      sendRequests(handle, service)
+      if (burst !== 'slow') drain(handle)
     }
   for (const handle of handles) if (handle) qb.disconnect(handle)
   for (const socket of halfOpen) socket.destroy()

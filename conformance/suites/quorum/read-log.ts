@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import { logLine } from '../../../src/formats/corosync-log.ts'
-import { idsIn, messageOf } from '../../../src/formats/corosync-messages.ts'
+import { idsIn, type Message, messageOf } from '../../../src/formats/corosync-messages.ts'
 
 /** A votequorum event in one node's debug log. `at` is in milliseconds since 1970; the log is read as UTC. */
 export type LogEntry = { readonly at: number } & (
@@ -38,37 +38,66 @@ export function readLog(text: string, year: number): LogEntry[] {
   let answering = false
   let notifying = false
   for (const line of text.split('\n')) {
-    const time = stamp.exec(line)
+    const at = timeOf(line, year)
     const found = logLine(line)
-    if (!time || !found) continue
-    const [, month = '', ...rest] = time
-    const [day, hour, minute, second, ms] = rest.map(Number)
-    const at = Date.UTC(year, months.indexOf(month), day, hour, minute, second, ms)
+    if (at === undefined || !found) continue
     const { kind, values = [] } = messageOf(found) ?? {}
-    const [first = 0, second_ = 0, third = 0, fourth = 0] = values.map(Number)
-    if (kind === 'start' || kind === 'exit') entries.push({ at, kind: 'start' })
-    else if (kind === 'syncMembers') entries.push({ at, kind: 'ring', members: idsIn(values[1]) })
-    else if (kind === 'initialStatus') answering = true
+    const [first = 0, votes = 0, expected = 0, flags = 0] = values.map(Number)
+    if (kind === 'initialStatus') answering = true
     else if (kind === 'notification') notifying = true
     else if (kind === 'nodelistCallback' && !answering) entries.push({ at, kind: 'turn', ring: values[0] ?? '' })
     else if (kind === 'quorumCallback') {
       if (notifying && !answering) entries.push({ at, kind: 'told', quorate: first === 1 })
       answering = false
       notifying = false
-    } else if (kind === 'votesCommitted') entries.push({ at, kind: 'activate' })
-    else if (kind === 'nodeinfoFrom') from = first
+    } else if (kind === 'nodeinfoFrom') from = first
     else if (kind === 'nodeinfo')
-      entries.push({ at, kind: 'heard', from, about: first, info: { votes: second_, expected: third, flags: fourth } })
-    else if (kind === 'reconfigure') entries.push({ at, kind: 'changed', from: first })
-    else if (kind === 'signalled') entries.push({ at, kind: 'shut down' })
-    else if (kind === 'totalVotes') entries.push({ at, kind: 'counted', nodes: new Map() })
-    else if (kind === 'nodeVotes' && values.length > 0) {
-      const last = entries.at(-1)
-      if (last?.kind === 'counted')
-        (last.nodes as Map<NodeId, string>).set(first, shownNode(second_ === 1, third, fourth))
-    }
+      entries.push({ at, kind: 'heard', from, about: first, info: { votes, expected, flags } })
+    else if (kind === 'nodeVotes') addToCount(entries.at(-1), values)
+    else entries.push(...selfContained(at, kind, values))
   }
   return entries
+}
+
+function timeOf(line: string, year: number): number | undefined {
+  const time = stamp.exec(line)
+  if (!time) return undefined
+  const [, month = '', ...rest] = time
+  const [day, hour, minute, second, ms] = rest.map(Number)
+  return Date.UTC(year, months.indexOf(month), day, hour, minute, second, ms)
+}
+
+/** Adds a row of the node table to the vote count that it follows. */
+function addToCount(last: LogEntry | undefined, values: readonly (string | undefined)[]): void {
+  if (last?.kind !== 'counted' || values.length === 0) return
+  const [id = 0, state = 0, votes = 0, expected = 0] = values.map(Number)
+  const nodes = last.nodes as Map<NodeId, string>
+  nodes.set(id, shownNode(state === 1, votes, expected))
+}
+
+/** Returns the entry of a message whose meaning does not depend on earlier lines. */
+function selfContained(
+  at: number,
+  kind: Message['kind'] | undefined,
+  values: readonly (string | undefined)[],
+): LogEntry[] {
+  switch (kind) {
+    case 'start':
+    case 'exit':
+      return [{ at, kind: 'start' }]
+    case 'syncMembers':
+      return [{ at, kind: 'ring', members: idsIn(values[1]) }]
+    case 'votesCommitted':
+      return [{ at, kind: 'activate' }]
+    case 'reconfigure':
+      return [{ at, kind: 'changed', from: Number(values[0] ?? 0) }]
+    case 'signalled':
+      return [{ at, kind: 'shut down' }]
+    case 'totalVotes':
+      return [{ at, kind: 'counted', nodes: new Map() }]
+    default:
+      return []
+  }
 }
 
 /** Formats an entry of the node table for comparison. */

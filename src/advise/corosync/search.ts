@@ -4,7 +4,7 @@ import { NotSymmetric } from '../../explore/orbits/payloads.ts'
 import { traceOf } from '../../explore/orbits/search.ts'
 import { symmetryOf } from '../../explore/orbits/symmetry.ts'
 import { exchangeable } from '../../explore/reduce/exchangeable.ts'
-import type { Finding, Verdict } from '../../explore/results/report.ts'
+import type { Finding, Report, Verdict } from '../../explore/results/report.ts'
 import { type CheckLimits, exploreModel } from '../../explore-runner/explore-models.ts'
 import type { TModel, TProgram, TProperty } from '../../lang/typed.ts'
 import { bySeverity } from '../../report/severity.ts'
@@ -66,9 +66,7 @@ export async function searchConf(conf: Voters, limits: ConfLimits & Scope): Prom
   const sum = { searched: limits.faults, abandoned, distinct: 0, generated: 0, cpuSeconds: 0, proved: [], whole: false }
   let work = 0
   const properties = new Map<string, ListedProperty>()
-  if (conf.quorum.device && limits.abandoned) search.reasons.add(abandonedRingsOmitted)
-  if (!limits.late && conf.nodes.length > 1) search.reasons.add(lateSendersOmitted)
-  if (!limits.leaving) search.reasons.add(leavesOmitted)
+  recordOmissions(search, conf, limits)
   let limit: string | undefined
   let last: { model: TModel; unseen: readonly string[] } | undefined
   const [first] = models
@@ -101,12 +99,7 @@ export async function searchConf(conf: Voters, limits: ConfLimits & Scope): Prom
     sum.generated += report.generated
     sum.cpuSeconds += result.cpuSeconds
     limit ??= report.limit
-    if (report.limit !== undefined) search.reasons.add(`${stoppedAt}${limitText(report.limit)}`)
-    const { unseen = [] } = report
-    if (search.reasons.size > 0)
-      for (const { name, temporal } of model.properties)
-        if (temporal === 'always' || unseen.includes(name)) search.open.add(name)
-    for (const finding of report.findings) recordFinding(search, finding, model)
+    recordReport(search, report, model)
     if (limits.first && [...search.found.values()].some(one => one.severity !== 'note')) break
     last = { model, unseen: limit === undefined ? report.vacuous : [] }
   }
@@ -126,6 +119,23 @@ interface Search {
   readonly reasons: Set<string>
   /** The properties that such searches leave undecided. */
   readonly open: Set<string>
+}
+
+/** Records the behaviours that the search leaves out from the start. */
+function recordOmissions({ reasons }: Search, conf: Voters, limits: ConfLimits & Scope): void {
+  if (conf.quorum.device && limits.abandoned) reasons.add(abandonedRingsOmitted)
+  if (!limits.late && conf.nodes.length > 1) reasons.add(lateSendersOmitted)
+  if (!limits.leaving) reasons.add(leavesOmitted)
+}
+
+/** Records the findings of one model, and the properties that an incomplete search leaves undecided. */
+function recordReport(search: Search, report: Report, model: TModel): void {
+  if (report.limit !== undefined) search.reasons.add(`${stoppedAt}${limitText(report.limit)}`)
+  const { unseen = [] } = report
+  if (search.reasons.size > 0)
+    for (const { name, temporal } of model.properties)
+      if (temporal === 'always' || unseen.includes(name)) search.open.add(name)
+  for (const finding of report.findings) recordFinding(search, finding, model)
 }
 
 /**

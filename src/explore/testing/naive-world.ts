@@ -209,3 +209,13 @@ export function minus(letters: readonly Letter[], letter: Letter): Letter[] {
     1,
   )
 }
+
+/** The states in which one more node is paused, or one has resumed. */
+export function* pauses(model: ClosedModel, state: Global): Generator<Global> {
+  for (const [i, node] of state.nodes.entries()) {
+    const pause = spend(state, 'pauses')
+    if (model.world.faults.pauses > 0 && state.paused.includes(i))
+      yield { ...state, paused: state.paused.filter(one => one !== i) }
+    else if (pause && node.up) yield { ...pause, paused: [...pause.paused, i].sort() }
+  }
+}

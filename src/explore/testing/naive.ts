@@ -17,6 +17,7 @@ import {
   type Local,
   localStep,
   minus,
+  pauses,
   post,
   put,
   reaches,
@@ -91,20 +92,11 @@ function begin(model: ClosedModel): Global {
 
 function* actions(model: ClosedModel, state: Global): Generator<Taken> {
   const { world } = model
-  const endless = world.duplicating === Number.POSITIVE_INFINITY
   const deliverable = heads(model, state).filter(
     letter =>
       letter.age >= (model.delay?.least ?? 0) && !state.paused.includes(letter.to) && arrives(model, state, letter),
   )
-  for (const letter of deliverable) {
-    const input = inputOf(model, letter)
-    const idle = isIdle(model, state, letter.to, input)
-    const without = { ...state, letters: minus(state.letters, letter) }
-    if (!(endless && idle)) yield stepped(model, endless ? state : without, letter.to, input)
-    const kept = !endless && !idle && spend(state, 'duplicating')
-    if (kept) yield stepped(model, kept, letter.to, input)
-    yield* torn(model, state, letter.to, input)
-  }
+  for (const letter of deliverable) yield* deliveries(model, state, letter)
   for (const letter of heads(model, state)) {
     const lost = spend(state, 'lossy')
     if (lost) yield { ...lost, letters: minus(lost.letters, letter) }
@@ -128,14 +120,20 @@ function* actions(model: ClosedModel, state: Global): Generator<Taken> {
     }
   yield* nodeFaults(model, state)
   yield* networkFaults(model, state)
-  for (const [i, node] of state.nodes.entries()) {
-    const pause = spend(state, 'pauses')
-    if (model.world.faults.pauses > 0 && state.paused.includes(i))
-      yield { ...state, paused: state.paused.filter(one => one !== i) }
-    else if (pause && node.up) yield { ...pause, paused: [...pause.paused, i].sort() }
-  }
+  yield* pauses(model, state)
   yield* scheduled(model, state)
   yield* ticks(model, state)
+}
+
+function* deliveries(model: ClosedModel, state: Global, letter: Letter): Generator<Taken> {
+  const endless = model.world.duplicating === Number.POSITIVE_INFINITY
+  const input = inputOf(model, letter)
+  const idle = isIdle(model, state, letter.to, input)
+  const without = { ...state, letters: minus(state.letters, letter) }
+  if (!(endless && idle)) yield stepped(model, endless ? state : without, letter.to, input)
+  const kept = !endless && !idle && spend(state, 'duplicating')
+  if (kept) yield stepped(model, kept, letter.to, input)
+  yield* torn(model, state, letter.to, input)
 }
 
 function inputOf(model: ClosedModel, { message, from }: Letter): Input {
