@@ -32,6 +32,8 @@ function newest(...places: readonly string[]): number {
 }
 
 function run(command: string, ...args: readonly string[]): void {
-  const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: root, encoding: 'utf8' })
+  // The build runs the parser, which must not count as tested. Node would restore a variable that is only deleted.
+  const env = { ...process.env, NODE_V8_COVERAGE: '' }
+  const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: root, env, encoding: 'utf8' })
   if (status !== 0) throw new Error(`${command} ${args.join(' ')}\n${error ?? ''}${stdout}${stderr}`)
 }

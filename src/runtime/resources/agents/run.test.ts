@@ -59,8 +59,8 @@ describe('an agent', () => {
     const meta = new Map([['clone-max', '2']])
     await executor.run(operation('monitor', { resource: 'web:1', interval: 10_000, parameters, meta }))
     expect(readFileSync(`${folder}/arguments`, 'utf8')).toBe('monitor\n')
-    // The shell adds these two.
-    const given = readFileSync(`${folder}/env`, 'utf8').replace(/^(PWD|_|SHLVL|OLDPWD)=.*\n/gm, '')
+    // The shell adds these, and Node the last while coverage is measured.
+    const given = readFileSync(`${folder}/env`, 'utf8').replace(/^(PWD|_|SHLVL|OLDPWD|NODE_V8_COVERAGE)=.*\n/gm, '')
     expect(given.replaceAll(folder, 'FOLDER')).toBe(
       [
         'HA_cluster_type=corosync',
