@@ -1,0 +1,33 @@
+import path from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { unpack } from '../../../src/testing/archives.ts'
+import { muster } from '../../../src/testing/muster.ts'
+
+const data = unpack('releases/checkpoints')
+afterAll(data.remove)
+const folder = path.join(data.folder, 'checkpoints')
+
+async function resume(name: string, ...flags: readonly string[]): Promise<{ readonly distinct: number }> {
+  const file = path.join(folder, `${name}.checkpoint`)
+  const { stdout, stderr } = await muster(
+    'check',
+    'CompatLending',
+    '--spec',
+    path.join(folder, 'spec'),
+    '--json',
+    '--resume',
+    file,
+    ...flags,
+  )
+  expect(stdout, stderr).not.toBe('')
+  return JSON.parse(stdout).models[0]
+}
+
+test.each(['93b963f', 'ffd3991', 'dc21f0e0', 'f28fc319', 'parts'])(
+  'a search resumes from %s.checkpoint, and ends with the counts of a whole one',
+  async name => {
+    // A search that started again would stop at once here.
+    expect((await resume(name, '--max-states', '1')).distinct).toBeGreaterThan(100)
+    expect(await resume(name)).toMatchObject({ verdict: 'holds', distinct: 5041, generated: 17_495, depth: 15 })
+  },
+)

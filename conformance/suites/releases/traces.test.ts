@@ -1,0 +1,93 @@
+import { readdirSync } from 'node:fs'
+import path from 'node:path'
+import { afterAll, assert, describe, expect, test } from 'vitest'
+import { earlierSpecs } from '../../../src/spec-loader/earlier.ts'
+import { unpack } from '../../../src/testing/archives.ts'
+import { muster } from '../../../src/testing/muster.ts'
+import { conform } from '../../checker/traces/conform.ts'
+import { type Laws, lawsOf } from '../../checker/traces/laws.ts'
+import { firstHeaderOf } from '../../checker/traces/segments.ts'
+
+/** The traces of one run. They are accepted unless the run names the property that they violate. */
+interface Run {
+  readonly name: string
+  readonly files: RegExp
+  readonly events: number
+  readonly unverified?: number
+  /** `muster conform` chooses the specs, which is slower than sharing those of the release. */
+  readonly byCommand?: boolean
+  readonly violates?: string
+}
+
+const runs: Readonly<Record<string, readonly Run[]>> = {
+  '93b963f': [
+    { name: 'a ring with a crash', files: /^node-/, events: 552 },
+    { name: 'two quorate partitions', files: /^rejected/, events: 198, violates: 'oneQuorate' },
+  ],
+  ffd3991: [
+    { name: 'resources and a satellite', files: /^(resources|satellite)-/, events: 794 },
+    { name: 'a ticket', files: /^ticket-/, events: 39 },
+  ],
+  dc21f0e0: [
+    { name: 'resources on a satellite', files: /^(node|satellite)-/, events: 1994 },
+    { name: 'rotated files without their beginning', files: /^rotated/, events: 774, unverified: 371 },
+    { name: 'bids', files: /^booth-.*jsonl$/, events: 92 },
+    { name: 'replication', files: /replication/, events: 11, byCommand: true },
+  ],
+  f28fc319: [
+    { name: 'a fencing and a shutdown', files: /^node-/, events: 3068 },
+    { name: 'a ticket that is granted and revoked', files: /spare$/, events: 103 },
+    { name: 'a ticket that is written to a node', files: /shop$/, events: 312 },
+  ],
+}
+
+const data = unpack(...Object.keys(runs).map(release => `releases/${release}`))
+afterAll(data.remove)
+
+describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
+  const folder = path.join(data.folder, release, 'traces')
+  const names = readdirSync(folder).sort()
+  // Parsing the archived specs takes most of the time, so the runs of a release share them where they can.
+  const loaded: Laws[] = []
+
+  async function specsFor(file: string): Promise<Laws> {
+    const header = firstHeaderOf([file])
+    assert(header, `${file} has no header`)
+    const known = loaded.find(one =>
+      header.machines.every(({ name, hash }) => !('missing' in one.machineOf(name, hash))),
+    )
+    if (known) return known
+    const program = await earlierSpecs(header.stack, header.machines)
+    assert(program, `spec/earlier lacks the specs that recorded ${file}`)
+    const specs = await lawsOf(program)
+    loaded.push(specs)
+    return specs
+  }
+
+  test('all belong to a run', () => {
+    expect(names.filter(name => !recorded.some(run => run.files.test(name)))).toEqual([])
+  })
+
+  test.each(recorded)('keep their verdict: $name', async ({ files, events, unverified = 0, byCommand, violates }) => {
+    const paths = names.filter(name => files.test(name)).map(name => path.join(folder, name))
+    const verdict = violates
+      ? { judgement: 'rejected', rejection: { why: expect.stringContaining(violates) } }
+      : { judgement: 'accepted' }
+    const result = byCommand
+      ? JSON.parse((await muster('conform', '--json', ...paths)).stdout)
+      : conform(paths, await specsFor(paths[0] as string))
+    expect(result).toMatchObject({ ...verdict, events, unverified })
+  })
+})
+
+test("the trace of a user's spec from ffd3991 is accepted", async () => {
+  const project = path.join(data.folder, 'ffd3991', 'project')
+  const { status, stdout } = await muster(
+    'conform',
+    `${project}/traces/lock.jsonl`,
+    '--spec',
+    `${project}/spec`,
+    '--json',
+  )
+  expect([status, JSON.parse(stdout).judgement]).toEqual([0, 'accepted'])
+})
