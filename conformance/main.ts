@@ -5,7 +5,7 @@ import { run, suites } from './suites/run.ts'
 const command = new Command('conformance')
   .description(`Compares Muster with other programs and with recorded runs. Suites: ${Object.keys(suites).join(', ')}.`)
   .argument('[suites...]', 'suites to run (default: all but guests)')
-  .option('--corpus <dir>', 'recorded scenarios (default: MUSTER_CORPUS, or ../shared/corpus)')
+  .option('--corpus <dir>', 'outside data to add to conformance/corpus (default: MUSTER_CORPUS, or ../shared/corpus)')
   .option('--daemons', 'only suites that run daemons and mostly wait')
   .option('--no-daemons', 'only the others, which compute')
   .option('--json', 'print JSON')

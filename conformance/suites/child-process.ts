@@ -1,11 +1,14 @@
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import type { SuiteOptions, SuiteResult } from './suite.ts'
+import type { SuiteResult } from './suite.ts'
 
 /** Runs suites in a child process and returns their results. Throws if the process ends without a report. */
-export async function runInChild(names: readonly string[], { corpus }: SuiteOptions): Promise<readonly SuiteResult[]> {
+export async function runInChild(
+  names: readonly string[],
+  outside: string | undefined,
+): Promise<readonly SuiteResult[]> {
   const main = fileURLToPath(new URL('../main.js', import.meta.url))
-  const env = { ...process.env, ...(corpus !== undefined && { MUSTER_CORPUS: corpus }) }
+  const env = { ...process.env, MUSTER_CORPUS: outside ?? '' }
   const child = spawn(process.execPath, [main, ...names, '--json'], { env, stdio: ['ignore', 'pipe', 'inherit'] })
   const end = () => void child.kill()
   process.once('exit', end)

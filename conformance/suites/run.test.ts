@@ -1,9 +1,11 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { runInChild } from './child-process.ts'
-import { run } from './run.ts'
+import { corosyncConf } from './conf/suite.ts'
+import { type Options, run, suites } from './run.ts'
+import { type SuiteResult, skipped } from './suite.ts'
 
 let corpus: string
 beforeAll(() => {
@@ -39,13 +41,16 @@ beforeAll(() => {
     JSON.stringify({ nodes: { 1: null, 2: null, 3: null }, steps }),
   )
   writeFileSync(path.join(corpus, 'vqsim', 'broken.conf'), 'totem {')
+  mkdirSync(path.join(corpus, 'booth-conf'))
+  for (const name of ['base.conf', 'mine.conf']) writeFileSync(path.join(corpus, 'booth-conf', name), 'site')
+  writeFileSync(path.join(corpus, 'booth-conf', 'verdicts.tsv'), 'file\nbase.conf\trefused\nmine.conf\trefused\n')
 })
 afterAll(() => rmSync(corpus, { recursive: true }))
 
 const nodes = [1, 2, 3].map(id => `node {\nring0_addr: 127.0.0.${id}\nnodeid: ${id}\n}\n`).join('')
 const conf = `totem {\nversion: 2\ntransport: udpu\n}\nnodelist {\n${nodes}}\nquorum {\nprovider: corosync_votequorum\n}\n`
 
-async function suite(names: string[], options: { corpus?: string; json?: boolean; daemons?: boolean }) {
+async function suite(names: string[], options: Omit<Options, 'write'>) {
   let text = ''
   const write = (more: string) => {
     text += more
@@ -54,38 +59,49 @@ async function suite(names: string[], options: { corpus?: string; json?: boolean
   return { exit: await run(names, { ...options, write }), text: () => text.replace(/\u001b\[\d+m/g, '') }
 }
 
+async function resultOf(name: string, outside: string): Promise<SuiteResult> {
+  return JSON.parse((await suite([name], { corpus: outside, json: true })).text()).suites[0]
+}
+
+afterEach(() => {
+  vi.unstubAllEnvs()
+  vi.restoreAllMocks()
+})
+
 describe('the conformance suites', () => {
-  it('play scenarios of the known forms from any folder', async () => {
-    const { exit, text } = await suite(['quorum-table'], { corpus })
-    expect([exit, text()]).toEqual([0, 'matched quorum-table: 1 of 1 scenarios, 3 comparisons\n'])
+  it('add the scenarios of any folder to their own', async () => {
+    const [own, both] = [await resultOf('quorum-table', ''), await resultOf('quorum-table', corpus)]
+    expect(own.matched).toBeGreaterThan(20)
+    expect(both).toMatchObject({ matched: own.matched + 1, looks: own.looks + 3, failures: [] })
+  })
+
+  it('merge the lists of cases, and prefer their own case to another of the same name', async () => {
+    const own = await resultOf('booth-conf', '')
+    expect(await resultOf('booth-conf', corpus)).toMatchObject({ matched: own.matched + 1, failures: [] })
   })
 
   it('report each difference step by step, and exit 1', async () => {
     const { exit, text } = await suite(['vqsim'], { corpus })
     expect(exit).toBe(1)
-    expect(text()).toBe(
-      'differs vqsim: 0 of 1 scenarios, 6 comparisons\n  wrong\n    step 2, split 1:3: node 3 shows quorate false, expected true\n',
-    )
+    expect(text()).toMatch(/^differs vqsim: \d+ of \d+ scenarios, \d+ comparisons\n/)
+    expect(text()).toContain('\n  wrong\n    step 2, split 1:3: node 3 shows quorate false, expected true\n')
   })
 
   it('give the same results in a child process', async () => {
-    const { text } = await suite(['quorum-table', 'vqsim'], { corpus, json: true })
-    expect(await runInChild(['vqsim', 'quorum-table'], { corpus })).toEqual(JSON.parse(text()).suites)
+    vi.stubEnv('MUSTER_MAY_SKIP', undefined)
+    const { text } = await suite(['booth-conf', 'policy'], { corpus, json: true })
+    expect(await runInChild(['policy', 'booth-conf'], corpus)).toEqual(JSON.parse(text()).suites)
   })
 
   it('can be limited to those with or without daemons', async () => {
-    const { exit, text } = await suite(['quorum-table', 'live'], { corpus, daemons: false })
-    expect([exit, text()]).toEqual([0, 'matched quorum-table: 1 of 1 scenarios, 3 comparisons\n'])
+    const { exit, text } = await suite(['booth-conf', 'live'], { corpus, daemons: false, json: true })
+    expect([exit, JSON.parse(text()).suites]).toMatchObject([0, [{ suite: 'booth-conf' }]])
   })
 
   it('report the position of an error in a configuration', async () => {
     // Without a path no corosync is found, and none is asked about random files.
     vi.stubEnv('PATH', '')
-    const { exit, text } = await suite(['corosync-conf'], { corpus, json: true })
-    vi.unstubAllEnvs()
-    expect(exit).toBe(1)
-    const [result] = JSON.parse(text()).suites
-    expect(result).toMatchObject({
+    expect(await corosyncConf({ corpus })).toMatchObject({
       suite: 'corosync-conf',
       matched: 2,
       played: 3,
@@ -94,17 +110,23 @@ describe('the conformance suites', () => {
     })
   })
 
-  it('are skipped by name and reason without recorded runs: that is no failure', async () => {
-    const empty = path.join(corpus, 'corosync')
-    const { exit, text } = await suite(['vqsim'], { corpus: empty })
-    expect([exit, text()]).toEqual([0, `skipped vqsim: ${path.join(empty, 'vqsim')} is not there\n`])
+  it('say how to supply outside data, and pass without any even in CI', async () => {
+    const { exit, text } = await suite(['booth-conf', 'policy'], { corpus: '', maySkip: [] })
+    expect(exit).toBe(0)
+    expect(text()).toMatch(/^ {2}left out: .*outside data.*DIR\/booth-conf\/published with --corpus DIR/m)
+    expect(text()).toMatch(/^skipped policy: .*DIR\/pacemaker-scheduler with --corpus DIR/m)
   })
 
-  it('fail without recorded runs where only other suites may be skipped', async () => {
-    const options = { corpus: path.join(corpus, 'corosync') }
-    const { exit, text } = await suite(['vqsim'], { ...options, maySkip: ['tla'] })
+  it.each(['policy', 'booth-conf'])('fail in CI if the outside folder lacks the data of %s', async name => {
+    const { exit, text } = await suite([name], { corpus, maySkip: ['tla'] })
     expect([exit, text()]).toEqual([1, expect.stringContaining('must not be skipped')])
-    expect((await suite(['vqsim'], { ...options, maySkip: ['vqsim'] })).exit).toBe(0)
+    expect((await suite([name], { corpus, maySkip: [name] })).exit).toBe(0)
+    expect((await suite([name], { corpus })).exit).toBe(0)
+  })
+
+  it('fail in CI without their peer, even if there is no outside data', async () => {
+    vi.spyOn(suites, 'cib-schema').mockResolvedValueOnce(skipped('cib-schema', 'cibadmin is not installed'))
+    expect((await suite(['cib-schema'], { corpus: '', maySkip: [] })).exit).toBe(1)
   })
 
   it('refuse suites and folders that do not exist', async () => {

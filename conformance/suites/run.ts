@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import path from 'node:path'
 import pc from 'picocolors'
-import { packageRoot } from '../../src/spec-loader/load.ts'
+import type { Unpacked } from '../../src/testing/archives.ts'
 import { agents } from './agents/suite.ts'
 import { boothConf } from './booth/conf-suite.ts'
 import { ticketsLive } from './booth/live-suite.ts'
@@ -15,6 +14,7 @@ import { cibTexts } from './cib-texts/suite.ts'
 import { commandLine } from './command-line/suite.ts'
 import { corosyncConf } from './conf/suite.ts'
 import { corosyncIpc } from './corosync-ipc/suite.ts'
+import { openCorpus, outsideFolder } from './corpus.ts'
 import { debianIncidents } from './debian-incidents/suite.ts'
 import { explain } from './explain/suite.ts'
 import { failovers, failoversLive } from './failovers/suite.ts'
@@ -28,6 +28,7 @@ import { live } from './live/suite.ts'
 import { logs } from './logs/suite.ts'
 import { mpi } from './mpi/suite.ts'
 import { oracle } from './oracle/suite.ts'
+import { missingData } from './outside-data.ts'
 import { pacemakerOutputs } from './pacemaker-outputs/suite.ts'
 import { planted } from './planted/suite.ts'
 import { policyRandom } from './policy/random-suite.ts'
@@ -52,7 +53,7 @@ import { simulation, simulationGate } from './simulation/suite.ts'
 import { sites } from './sites/suite.ts'
 import { soak } from './soak/suite.ts'
 import { spin } from './spin/suite.ts'
-import type { SuiteOptions, SuiteResult } from './suite.ts'
+import { type SuiteOptions, type SuiteResult, skipped } from './suite.ts'
 import { survival } from './survival/suite.ts'
 import { tlaReferences } from './tla/references.ts'
 import { tla } from './tla/suite.ts'
@@ -160,10 +161,11 @@ const byNameOnly = [
 ]
 
 export interface Options {
+  /** The folder with outside data. */
   readonly corpus?: string
   /** Only suites that run daemons, or only the others. */
   readonly daemons?: boolean
-  /** If given, any other suite fails where it would be skipped. */
+  /** If given, any other suite fails where it would be skipped. Outside data is required only if its folder is there. */
   readonly maySkip?: readonly string[] | undefined
   readonly json?: boolean
   readonly record?: boolean
@@ -181,9 +183,9 @@ export async function run(names: readonly string[], options: Options): Promise<n
     options.write(`${(await recordTraces()).map(name => `recorded traces/${name}`).join('\n')}\n`)
     return 0
   }
-  const corpus = options.corpus ?? process.env.MUSTER_CORPUS ?? defaultCorpus()
-  if (options.corpus !== undefined && !existsSync(options.corpus)) {
-    options.write(`${options.corpus} is not there\n`)
+  const outside = outsideFolder(options.corpus)
+  if (outside !== undefined && !existsSync(outside)) {
+    options.write(`${outside} is not there\n`)
     return 4
   }
   const chosen = Object.keys(suites).filter(
@@ -191,7 +193,7 @@ export async function run(names: readonly string[], options: Options): Promise<n
       (names.length === 0 ? !byNameOnly.includes(name) : names.includes(name)) &&
       (options.daemons === undefined || options.daemons === daemons.includes(name)),
   )
-  const results = (await resultsOf(chosen, { corpus })).map(one => failingIfRequired(one, options.maySkip))
+  const results = (await resultsOf(chosen, outside)).map(one => failingIfRequired(one, options.maySkip, outside))
   options.write(
     options.json ? `${JSON.stringify({ version: 1, suites: results }, null, 2)}\n` : results.map(report).join(''),
   )
@@ -210,36 +212,62 @@ function recapOf(failed: readonly SuiteResult[]): string {
   return `\nFailed:\n${lines.join('\n')}\n`
 }
 
-/** A suite that lacks its peer or its recordings is normally skipped. With `maySkip`, as in CI, it fails unless it is listed. */
-function failingIfRequired(result: SuiteResult, maySkip: readonly string[] | undefined): SuiteResult {
+/**
+ * A suite that lacks its peer or its data is normally skipped. With `maySkip`, as in CI, it fails unless it is listed. The folder with
+ * outside data may be absent even then, but not incomplete.
+ */
+function failingIfRequired(
+  result: SuiteResult,
+  maySkip: readonly string[] | undefined,
+  outside: string | undefined,
+): SuiteResult {
   const { skipped, ...rest } = result
-  if (skipped === undefined || maySkip === undefined || maySkip.includes(result.suite)) return result
-  return { ...rest, played: 1, failures: [{ name: 'it must not be skipped here', lines: [skipped] }] }
+  if (maySkip === undefined || maySkip.includes(result.suite) || result.failures.length > 0) return result
+  const missing = missingData(result.suite, outside)
+  if (outside === undefined && (skipped === undefined || missing.some(one => one.isNeeded))) return result
+  const lines = skipped === undefined ? missing.map(({ name }) => `${outside} lacks ${name}`) : [skipped]
+  if (lines.length === 0) return result
+  return { ...rest, played: rest.played + 1, failures: [{ name: 'it must not be skipped here', lines }] }
 }
 
 /** Returns results in the order of `names`. With two processors, the suites that compute run in parallel to those with daemons. */
-async function resultsOf(names: readonly string[], options: SuiteOptions): Promise<readonly SuiteResult[]> {
+async function resultsOf(names: readonly string[], outside: string | undefined): Promise<readonly SuiteResult[]> {
   const waiting = names.filter(name => daemons.includes(name))
   const computing = names.filter(name => !daemons.includes(name))
-  if (waiting.length === 0 || computing.length === 0 || availableParallelism() < 2) return runSerially(names, options)
-  const [waited, computed] = await Promise.all([runSerially(waiting, options), runInChild(computing, options)])
+  if (waiting.length === 0 || computing.length === 0 || availableParallelism() < 2) return runSerially(names, outside)
+  const [waited, computed] = await Promise.all([runSerially(waiting, outside), runInChild(computing, outside)])
   const found = new Map([...waiting, ...computing].map((name, i) => [name, [...waited, ...computed][i] as SuiteResult]))
   return names.map(name => found.get(name) as SuiteResult)
 }
 
-async function runSerially(names: readonly string[], options: SuiteOptions): Promise<readonly SuiteResult[]> {
+async function runSerially(names: readonly string[], outside: string | undefined): Promise<readonly SuiteResult[]> {
   const results: SuiteResult[] = []
-  for (const name of names) {
-    const started = performance.now()
-    results.push(await (suites[name] as (typeof suites)[string])(options))
-    if (process.env.MUSTER_TIMED) console.error(`took ${Math.round((performance.now() - started) / 1000)} s: ${name}`)
+  let unpacked: Unpacked | undefined
+  const options: SuiteOptions = {
+    // Most suites read no corpus, so it is unpacked at its first use.
+    get corpus(): string {
+      unpacked ??= openCorpus(outside)
+      return unpacked.folder
+    },
+  }
+  try {
+    for (const name of names) {
+      const started = performance.now()
+      results.push(await runSuite(name, options, outside))
+      if (process.env.MUSTER_TIMED) console.error(`took ${Math.round((performance.now() - started) / 1000)} s: ${name}`)
+    }
+  } finally {
+    unpacked?.remove()
   }
   return results
 }
 
-function defaultCorpus(): string | undefined {
-  const folder = path.resolve(packageRoot(), '..', 'shared', 'corpus')
-  return existsSync(folder) ? folder : undefined
+async function runSuite(suite: string, options: SuiteOptions, outside: string | undefined): Promise<SuiteResult> {
+  const missing = missingData(suite, outside)
+  const needed = missing.find(one => one.isNeeded)
+  if (needed) return skipped(suite, `${needed.name}: ${needed.reason}`)
+  const result = await (suites[suite] as (typeof suites)[string])(options)
+  return { ...result, leftOut: [...result.leftOut, ...missing.map(({ name, reason }) => ({ name, reason }))] }
 }
 
 function report({

@@ -16,8 +16,8 @@ export interface SuiteResult {
 }
 
 export interface SuiteOptions {
-  /** Recorded scenarios of other projects, laid out as CORPUS/corosync/logs/NAME/ and CORPUS/vqsim/NAME.json. */
-  readonly corpus: string | undefined
+  /** The folder with the unpacked archives of conformance/corpus, and with any outside data. */
+  readonly corpus: string
 }
 
 export function skipped(suite: string, reason: string): SuiteResult {

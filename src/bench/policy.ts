@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { closeSync, existsSync, mkdtempSync, openSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { outsideFolder } from '../../conformance/suites/corpus.ts'
 import { packageRoot } from '../spec-loader/load.ts'
 
 /** Node count, primitive count and cluster state. The three sizes without probes show how the time scales. */
@@ -18,10 +19,10 @@ const maxCompared = 5000
 
 /** Compares the processes of `muster policy` and `crm_simulate -R`, on CIBs from the generator of the scheduler's corpus. */
 export async function benchPolicy(line: (what: string, value: string) => void): Promise<void> {
-  const corpus = process.env.MUSTER_CORPUS ?? path.resolve(packageRoot(), '..', 'shared', 'corpus')
-  const generator = path.join(corpus, 'pacemaker-scheduler', 'gen-cib.py')
-  if (!existsSync(generator))
-    return line('policy', 'skipped: MUSTER_CORPUS names no folder with pacemaker-scheduler in it')
+  const corpus = outsideFolder()
+  const generator = corpus && path.join(corpus, 'pacemaker-scheduler', 'gen-cib.py')
+  if (!generator || !existsSync(generator))
+    return line('policy', 'skipped: MUSTER_CORPUS names no folder with pacemaker-scheduler/gen-cib.py in it')
   if (spawnSync('crm_simulate', ['--version']).status !== 0)
     return line('policy', 'skipped: crm_simulate is not installed')
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-bench-'))

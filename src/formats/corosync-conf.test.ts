@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { afterAll, describe, expect, test } from 'vitest'
+import { unpack } from '../testing/archives.ts'
 import { confCodes } from './codes.ts'
 import { longestFile } from './conf-tree.ts'
 import { type CorosyncConf, readCorosyncConf } from './corosync-conf.ts'
@@ -321,21 +322,13 @@ describe('any text whatever', () => {
   })
 })
 
-/** Real files from outside the repository. The tests are skipped if they are absent. */
-const corpus = process.env.MUSTER_CORPUS ?? '../shared/corpus'
-describe.skipIf(!existsSync(corpus))(`the real files below ${corpus} (skipped without them)`, () => {
-  const logs = path.join(corpus, 'corosync/logs')
-  const files = existsSync(logs)
-    ? [
-        ...readdirSync(logs).map(name => path.join(logs, name, 'corosync.conf')),
-        ...readdirSync(path.join(corpus, 'vqsim'))
-          .filter(name => name.endsWith('.conf'))
-          .map(name => path.join(corpus, 'vqsim', name)),
-      ].filter(one => existsSync(one))
-    : []
+describe('the files of recorded clusters', () => {
+  const { folder, remove } = unpack('corosync', 'vqsim')
+  afterAll(remove)
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(name => name.endsWith('.conf'))
   test('are there', () => expect(files.length).toBeGreaterThan(0))
   test.each(files)('%s loads without a finding', name => {
-    const { conf, diagnostics } = readCorosyncConf(readFileSync(name, 'utf8'), name)
+    const { conf, diagnostics } = readCorosyncConf(readFileSync(path.join(folder, name), 'utf8'), name)
     expect(diagnostics).toEqual([])
     expect(conf?.nodes.length).toBeGreaterThan(0)
   })

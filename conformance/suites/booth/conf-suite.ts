@@ -1,7 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { readBoothConf } from '../../../src/formats/booth/booth-conf.ts'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 
 /** The host names and key files of the machine on which boothd's verdicts were recorded. */
 const hosts: Readonly<Record<string, string>> = {
@@ -15,9 +15,7 @@ const keySize = (key: string) => (key.endsWith('none.key') ? 'missing' : key.end
 /** Each booth.conf of the corpus is accepted where boothd started with it, and refused where it did not. */
 export async function boothConf({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'booth-conf'
-  const folder = path.join(corpus ?? '', 'booth-conf')
-  if (!corpus || !existsSync(path.join(folder, 'verdicts.tsv')))
-    return skipped(suite, 'no corpus with booth-conf/verdicts.tsv')
+  const folder = path.join(corpus, 'booth-conf')
   const [, ...rows] = readFileSync(path.join(folder, 'verdicts.tsv'), 'utf8').trimEnd().split('\n')
   const failures = rows.flatMap(row => {
     const [name = '', verdict, message] = row.split('\t')

@@ -273,9 +273,7 @@ describe('the suite of captures', () => {
       expect([kind, first]).toEqual([kind, mutated?.changed])
     }
   })
-  test('checks the captures of a corpus, and is skipped without one', async () => {
-    expect((await captures({ corpus: undefined })).skipped).toMatch('no corpus')
-    expect((await captures({ corpus: path.join(folder, 'nowhere') })).skipped).toMatch('no corpus')
+  test('checks the captures of a corpus, and is skipped if it has none', async () => {
     const corpus = path.join(folder, 'corpus')
     mkdirSync(corpus)
     expect((await captures({ corpus })).skipped).toMatch('no capture of corosync')

@@ -8,7 +8,7 @@ import type { KnetTimeline } from '../../checker/captures/knet/timeline.ts'
 import { reportCapture } from '../../checker/captures/report.ts'
 import { explainCapture } from '../../checker/explain/explain.ts'
 import { totals } from '../../checker/explain/report.ts'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { captureFiles, checkMutants, checkThinned } from './suite.ts'
 
 /** An injected fault or an observed ring, at `t` seconds since 1970. */
@@ -35,9 +35,7 @@ const tolerance = 1.5e6
  */
 export async function knetCaptures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'knet-captures'
-  const folder = corpus && path.join(corpus, 'knet')
-  if (!folder || !existsSync(folder))
-    return skipped(suite, 'no folder knet in the corpus: give --corpus DIR or set MUSTER_CORPUS')
+  const folder = path.join(corpus, 'knet')
   const { program } = await loadSpecs()
   const laws = program && (await wireLawsOf(program))
   if (!laws) throw new TypeError('the shipped specs have no laws of the wire')

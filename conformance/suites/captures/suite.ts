@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type Random, random } from '../../../src/core/random.ts'
 import { type CaptureFault, type Datagram, readCapture } from '../../../src/formats/pcap.ts'
@@ -45,7 +45,6 @@ const maxAttempts = 50
  */
 export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'captures'
-  if (!corpus || !existsSync(corpus)) return skipped(suite, 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
   const { program } = await loadSpecs()
   const laws = program && (await wireLawsOf(program))
   if (!laws) throw new TypeError('the shipped specs have no laws of the wire')

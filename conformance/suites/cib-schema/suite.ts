@@ -29,8 +29,6 @@ interface Verdicts {
 
 /** Compares Muster's schema validation with cibadmin's, on the CIBs of the corpus and on seeded mutations of them. */
 export async function cibSchema({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  if (corpus === undefined || !folders.every(one => existsSync(path.join(corpus, one))))
-    return skipped(suite, 'the corpus has no CIBs')
   if (!existsSync(cibadmin)) {
     if (process.env.CI) throw new Error(`${suite} needs cibadmin`)
     return skipped(suite, 'cibadmin is not installed')
@@ -41,7 +39,7 @@ export async function cibSchema({ corpus }: SuiteOptions): Promise<SuiteResult> 
   const first = Number(process.env.MUSTER_SEED ?? 1)
   const rounds = Number(process.env.MUSTER_ROUNDS ?? (nightly ? 2000 : 150))
   const originals = [
-    ...folders.flatMap(one => cibsIn(path.join(corpus, one))),
+    ...folders.map(one => path.join(corpus, one)).flatMap(one => (existsSync(one) ? cibsIn(one) : [])),
     ...originalOf(everyElement, 'every-element.ts'),
   ]
   const donors = byName(originals.map(one => one.root))

@@ -27,7 +27,7 @@ export async function cibRoundTrip({ corpus }: SuiteOptions): Promise<SuiteResul
   const obstacle = existsSync('/usr/sbin/crm')
     ? (missingForNamespaces('unshare') ?? obstacleToRelease(chosenRelease))
     : 'crmsh is not installed'
-  if (corpus === undefined || obstacle !== undefined) return skipped(suite, obstacle ?? 'there is no corpus')
+  if (obstacle !== undefined) return skipped(suite, obstacle)
   const every = Number(process.env.MUSTER_EVERY ?? (process.env.MUSTER_NIGHTLY ? 1 : 20))
   const files = readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(name => name.endsWith('.xml'))
   const failures: { name: string; lines: readonly string[] }[] = []

@@ -1,8 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { readCib } from '../../../src/formats/cib/read-cib.ts'
 import { readCibOrText } from '../../../src/formats/cib/read-cib-or-text.ts'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { factsOf } from './facts.ts'
 
 const suite = 'cib-texts'
@@ -20,9 +20,7 @@ const excluded: Readonly<Record<string, string>> = {
  * XML. A pcs text is partial: every line must be parsed, and every fact that the parser did not assume must be in the XML.
  */
 export async function cibTexts({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const folder = corpus && path.join(corpus, 'cibs-as-published')
-  if (!folder || !existsSync(folder))
-    return skipped(suite, folder ? `${folder} is not there` : 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
+  const folder = path.join(corpus, 'cibs-as-published')
   const names = readdirSync(folder)
     .filter(name => /\.(?:crm|pcs)$/.test(name))
     .sort()

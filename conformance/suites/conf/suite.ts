@@ -15,27 +15,23 @@ type Part = Pick<SuiteResult, 'matched' | 'played' | 'failures' | 'leftOut'> & {
  * recorded, or corosync is installed, both must accept or refuse the same files, except for the differences in `conf/explained.ts`.
  */
 export async function corosyncConf({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const parts = [...(corpus ? [clusterFiles(corpus), ...recordedVerdicts(corpus)] : []), await randomFiles()]
+  const parts = [clusterFiles(corpus), ...recordedVerdicts(corpus), await randomFiles()]
   const sum = (of: (part: Part) => number) => parts.reduce((all, part) => all + of(part), 0)
-  const noCorpus = { name: 'recorded files', reason: 'no corpus: give --corpus DIR or set MUSTER_CORPUS' }
-  const result = {
+  return {
     suite: 'corosync-conf',
     matched: sum(part => part.matched),
     played: sum(part => part.played),
     looks: sum(part => part.played),
     failures: parts.flatMap(part => part.failures),
-    leftOut: [...(corpus ? [] : [noCorpus]), ...parts.flatMap(part => part.leftOut)],
+    leftOut: parts.flatMap(part => part.leftOut),
     told: parts.flatMap(part => part.told ?? []),
   }
-  if (result.played > 0) return result
-  return { ...result, skipped: result.leftOut.map(({ name, reason }) => `${name}: ${reason}`).join('; ') }
 }
 
 /** Checks that the files of clusters that ran are accepted. */
 function clusterFiles(corpus: string): Part {
   const files = ['corosync', 'vqsim'].flatMap(folder => {
     const below = path.join(corpus, folder)
-    if (!existsSync(below)) return []
     const names = readdirSync(below, { recursive: true, encoding: 'utf8' })
     return names.filter(name => name.endsWith('.conf')).map(name => path.join(folder, name))
   })

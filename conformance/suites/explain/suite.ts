@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import type { Datagram } from '../../../src/formats/pcap.ts'
 import { loadSpecs } from '../../../src/spec-loader/load.ts'
@@ -18,7 +17,6 @@ const [stride, sampleSize] = process.env.MUSTER_NIGHTLY ? [1, mutantCount] : [4,
  */
 export async function explain({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'explain'
-  if (!corpus || !existsSync(corpus)) return skipped(suite, 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
   const { program } = await loadSpecs()
   const evs = program && (await wireLawsOf(program))?.evs
   if (!evs) throw new TypeError('the shipped specs have no machine of the ring')

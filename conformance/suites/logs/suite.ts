@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
@@ -7,7 +7,7 @@ import { survey } from '../../../src/diagnose/survey.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { loadSpecs } from '../../../src/spec-loader/load.ts'
 import { judgeLogs, type LogJudgement, logLawsOf } from '../../checker/logs/judge.ts'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { mutations } from './mutate.ts'
 import {
   asNodeLogs,
@@ -58,8 +58,7 @@ export interface Run extends Recorded {
  */
 export async function logs({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'logs'
-  const folder = corpus && path.join(corpus, 'corosync', 'logs')
-  if (!folder || !existsSync(folder)) return skipped(suite, `${folder ?? 'the corpus'} is not there`)
+  const folder = path.join(corpus, 'corosync', 'logs')
   const { program } = await loadSpecs()
   const laws = program && (await logLawsOf(program))
   if (!laws) throw new TypeError('the shipped specs have no laws of logs')

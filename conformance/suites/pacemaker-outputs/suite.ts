@@ -32,8 +32,7 @@ const sample = [
 
 /** Lets Pacemaker's tools print the status and the log for each CIB of its scheduler tests, and checks Muster's diagnosis of them. */
 export async function pacemakerOutputs({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const source = corpus && path.join(corpus, 'pacemaker-scheduler')
-  if (!source || !existsSync(source)) return skipped(suite, "the corpus lacks Pacemaker's scheduler tests")
+  const source = path.join(corpus, 'pacemaker-scheduler')
   if (!existsSync(path.join(tools, 'crm_mon'))) return skipped(suite, 'crm_mon is not installed')
   const chosen = process.env.MUSTER_SCENARIOS?.split(',') ?? (process.env.MUSTER_NIGHTLY ? undefined : sample)
   const tests = schedulerTests(source).filter(({ name }) => chosen?.includes(name) ?? true)

@@ -1,9 +1,8 @@
-import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { readInstant } from '../../../src/formats/cib/dates.ts'
 import { readCib } from '../../../src/formats/cib/read-cib.ts'
 import { decide } from '../../../src/policy/decide.ts'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { type SchedulerTest, schedulerTests } from './corpus.ts'
 import { levels } from './levels.ts'
 
@@ -27,9 +26,7 @@ interface Result {
 
 /** Runs the scheduler on the regression tests of Pacemaker's scheduler, which are read from the corpus. */
 export async function policy({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const folder = corpus && path.join(corpus, 'pacemaker-scheduler')
-  if (!folder || !existsSync(folder))
-    return skipped(suite, folder ? `${folder} is not there` : 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
+  const folder = path.join(corpus, 'pacemaker-scheduler')
   const results = schedulerTests(folder).map(compare)
   const tiers = [...new Set(results.map(one => one.test.tier))].sort()
   const seconds = results.reduce((sum, one) => sum + one.seconds, 0)

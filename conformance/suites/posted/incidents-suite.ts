@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { NodeId } from '../../../src/core/machine.ts'
 import { diagnose } from '../../../src/diagnose/diagnosis.ts'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { logSourcesIn } from './log-sources.ts'
 import { reportedCases } from './reported.ts'
 
@@ -14,12 +14,11 @@ interface InjectedEvent {
 
 /**
  * Compares the diagnosis of a cluster's logs with the faults that were injected. It must report killed nodes as crashed or lost, stopped
- * nodes as stopped, and network cuts as partitions. The suite also runs the cases from public reports.
+ * nodes as stopped, and network cuts as partitions. The suite also runs the composed incidents.
  */
 export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'incidents'
-  const folder = corpus && path.join(corpus, 'corosync', 'logs')
-  if (!folder || !existsSync(folder)) return skipped(suite, `${folder ?? 'the corpus'} is not there`)
+  const folder = path.join(corpus, 'corosync', 'logs')
   const runs = readdirSync(folder).filter(name => existsSync(path.join(folder, name, 'events.json')))
   const failures: { name: string; lines: readonly string[] }[] = []
   for (const name of runs.sort()) {
@@ -34,7 +33,7 @@ export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> 
   }
   const reported = []
   for (const name of ['incidents', 'incidents-2', 'incidents-3'])
-    reported.push(await reportedCases(path.join(folder, '..', '..', name)))
+    reported.push(await reportedCases(path.join(corpus, name)))
   failures.push(...reported.flatMap(one => one.failures))
   const played = reported.reduce((sum, one) => sum + one.played, runs.length)
   return {
@@ -43,7 +42,7 @@ export async function incidents({ corpus }: SuiteOptions): Promise<SuiteResult> 
     played,
     looks: reported.reduce((sum, one) => sum + one.looks, 3 * runs.length),
     failures,
-    leftOut: reported.flatMap(one => one.leftOut),
+    leftOut: [],
   }
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { diagnose } from '../../../src/diagnose/diagnosis.ts'
 import { reportDiagnosis } from '../../../src/diagnose/report/text.ts'
@@ -6,7 +6,7 @@ import { muster } from '../../../src/testing/muster.ts'
 import type { SuiteResult } from '../suite.ts'
 import { logSourcesIn } from './log-sources.ts'
 
-/** A question from a public report. Its patterns are model-labelled, and are the minimum that a correct answer must satisfy. */
+/** A composed incident. Its patterns are model-labelled, and are the minimum that a correct answer must satisfy. */
 interface Case {
   readonly id: string
   readonly kind: string
@@ -16,12 +16,8 @@ interface Case {
 }
 
 /** Checks Muster's output for each case in the folder against that case's patterns. */
-export async function reportedCases(
-  folder: string,
-): Promise<Pick<SuiteResult, 'played' | 'looks' | 'failures' | 'leftOut'>> {
+export async function reportedCases(folder: string): Promise<Pick<SuiteResult, 'played' | 'looks' | 'failures'>> {
   const index = path.join(folder, 'cases.json')
-  if (!existsSync(index))
-    return { played: 0, looks: 0, failures: [], leftOut: [{ name: 'public reports', reason: `${index} is not there` }] }
   const cases = JSON.parse(readFileSync(index, 'utf8')) as readonly Case[]
   const failures: { name: string; lines: string[] }[] = []
   let looks = 0
@@ -35,7 +31,7 @@ export async function reportedCases(
     looks += must.length + mustNot.length
     if (lines.length > 0) failures.push({ name: id, lines: [...lines, `told: ${output.slice(0, 400)}`] })
   }
-  return { played: cases.length, looks, failures, leftOut: [] }
+  return { played: cases.length, looks, failures }
 }
 
 /** A case runs in this process, since starting Muster takes longer than most answers. */

@@ -1,11 +1,11 @@
-import { existsSync, readdirSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import path from 'node:path'
 import { diagnose } from '../../../src/diagnose/diagnosis.ts'
 import { textOf } from '../../../src/diagnose/incidents/answer.ts'
 import { linesIn } from '../../../src/diagnose/survey.ts'
 import { loadSpecs } from '../../../src/spec-loader/load.ts'
 import { judgeLogs, logLawsOf } from '../../checker/logs/judge.ts'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { logSourcesIn } from './log-sources.ts'
 
 /** Patterns for the diagnosis that each poster was looking for, by the number of the excerpt. */
@@ -41,8 +41,7 @@ const verdicts: Readonly<Record<string, string>> = { 'grep-totem-quorum-restart.
  */
 export async function postedLogs({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'posted-logs'
-  const folder = corpus && path.join(corpus, 'logs-as-posted')
-  if (!folder || !existsSync(folder)) return skipped(suite, `${folder ?? 'the corpus'} is not there`)
+  const folder = path.join(corpus, 'logs-as-posted')
   const { program } = await loadSpecs()
   const laws = program && (await logLawsOf(program))
   if (!laws) throw new TypeError('the shipped specs have no laws of logs')

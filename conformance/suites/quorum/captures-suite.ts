@@ -7,7 +7,7 @@ import type { CorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { readCapture } from '../../../src/formats/pcap.ts'
 import { configureNode, machineConfigs } from '../../../src/runtime/control/configure.ts'
 import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { explainNode } from './explain-capture.ts'
 import { readLogs } from './read-real.ts'
 import type { LoggedRun, Mismatch } from './scenario.ts'
@@ -20,9 +20,7 @@ const suite = 'quorum-captures'
  * node's nodeinfo messages and the output of corosync-quorumtool on that node.
  */
 export async function quorumCaptures({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const folder = corpus && path.join(corpus, 'corosync', 'captures')
-  if (!folder || !existsSync(folder))
-    return skipped(suite, folder ? `${folder} is not there` : 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
+  const folder = path.join(corpus, 'corosync', 'captures')
   const { program } = await loadSpecs()
   if (!program) throw new Error('the shipped specs have errors: run muster check')
   const machineOf = await linkMachines(program)

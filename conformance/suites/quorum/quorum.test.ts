@@ -1,10 +1,11 @@
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { linkMachines, loadSpecs, packageRoot } from '../../../src/spec-loader/load.ts'
+import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
+import { unpack } from '../../../src/testing/archives.ts'
 import { play, playLogs } from './play.ts'
 import { readReal } from './read-real.ts'
 import { readVqsim } from './read-vqsim.ts'
@@ -13,10 +14,6 @@ import type { Action, ObservedQuorum, Scenario } from './scenario.ts'
 const { program } = await loadSpecs()
 if (!program) throw new Error('the shipped specs have errors')
 const machine: AnyMachine = (await linkMachines(program))('Votequorum')
-
-const corpus = process.env.MUSTER_CORPUS ?? path.resolve(packageRoot(), '..', 'shared', 'corpus')
-const recorded = existsSync(corpus)
-if (!recorded) console.warn(`${corpus} is not there: recorded scenarios are skipped`)
 
 function configuration(nodes: number, quorum: string): string {
   const list = Array.from({ length: nodes }, (_, i) => `node {\nring0_addr: 127.0.0.${i + 1}\nnodeid: ${i + 1}\n}\n`)
@@ -86,7 +83,9 @@ describe('running scenarios', () => {
     expect(logged('activate')).toMatchObject({ mismatches: [{ node: 1, field: 'up' }] })
   })
 
-  it.runIf(recorded)('matches real corosync and vqsim, whether or not nodes first form singleton rings', () => {
+  it('matches real corosync and vqsim, whether or not nodes first form singleton rings', () => {
+    const { folder: corpus, remove } = unpack('corosync', 'vqsim')
+    onTestFinished(remove)
     const logs = path.join(corpus, 'corosync', 'logs')
     const vqsim = path.join(corpus, 'vqsim')
     const all = [

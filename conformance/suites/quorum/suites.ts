@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { type Played, play, playLogs } from './play.ts'
 import { readLogs, readReal } from './read-real.ts'
 import { readVqsim } from './read-vqsim.ts'
@@ -10,8 +10,7 @@ import type { LeftOut, LoggedRun, Scenario } from './scenario.ts'
 
 /** Compares the output of corosync-quorumtool in real runs with the votequorum machine over an abstract membership. */
 export async function quorumTable({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const folder = corpus && path.join(corpus, 'corosync', 'logs')
-  if (!folder || !existsSync(folder)) return skipped('quorum-table', missing(folder))
+  const folder = path.join(corpus, 'corosync', 'logs')
   const runs = readdirSync(folder).filter(name => existsSync(path.join(folder, name, 'events.json')))
   return playAll('quorum-table', runs.sort(), name => readReal(path.join(folder, name)))
 }
@@ -21,22 +20,16 @@ export async function quorumTable({ corpus }: SuiteOptions): Promise<SuiteResult
  * tables and quorum notifications, and the status that clients observed.
  */
 export async function quorumLogs({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const folder = corpus && path.join(corpus, 'corosync', 'logs')
-  if (!folder || !existsSync(folder)) return skipped('quorum-logs', missing(folder))
+  const folder = path.join(corpus, 'corosync', 'logs')
   const runs = readdirSync(folder).filter(name => existsSync(path.join(folder, name, 'events.json')))
   return playAll('quorum-logs', runs.sort(), name => readLogs(path.join(folder, name)))
 }
 
 /** Compares recorded runs of corosync-vqsim with the machine. vqsim reports only the members and whether they are quorate. */
 export async function vqsim({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const folder = corpus && path.join(corpus, 'vqsim')
-  if (!folder || !existsSync(folder)) return skipped('vqsim', missing(folder))
+  const folder = path.join(corpus, 'vqsim')
   const files = readdirSync(folder).filter(name => name.endsWith('.json'))
   return playAll('vqsim', files.sort(), name => readVqsim(path.join(folder, name)))
-}
-
-function missing(folder: string | undefined): string {
-  return folder ? `${folder} is not there` : 'no corpus: give --corpus DIR or set MUSTER_CORPUS'
 }
 
 async function playAll(

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
+import type { SuiteOptions, SuiteResult } from '../suite.ts'
 import { checkAdmission } from './admission.ts'
 import { checkAnswer } from './answers.ts'
 import { mistakes } from './mistakes.ts'
@@ -17,17 +17,14 @@ const suite = 'survival'
  * on a number of random clusters that MUSTER_ROUNDS sets.
  */
 export async function survival({ corpus }: SuiteOptions): Promise<SuiteResult> {
-  const folder = corpus && path.join(corpus, 'cibs-as-published')
-  if (!folder || !existsSync(folder))
-    return skipped(suite, folder ? `${folder} is not there` : 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
+  const folder = path.join(corpus, 'cibs-as-published')
   const simulates = spawnSync('crm_simulate', ['--version']).status === 0
   const rounds = Number(process.env.MUSTER_ROUNDS ?? 6)
   const all = [...(await reductions(rounds, 1)), ...(await reductions(Math.ceil(rounds / 10), 2))]
   all.push(...(await reductionsOnClone(rounds, 1)), ...(await reductionsOnClone(Math.ceil(rounds / 10), 2)))
   if (!simulates) all.push({ name: 'places', looks: 0, lines: [], leftOut: 'crm_simulate is not installed' })
-  for (const name of readdirSync(folder)
-    .filter(one => one.endsWith('.xml'))
-    .sort()) {
+  const published = existsSync(folder) ? readdirSync(folder) : []
+  for (const name of published.filter(one => one.endsWith('.xml')).sort()) {
     const text = readFileSync(path.join(folder, name), 'utf8')
     all.push(
       await checkAnswer(name, text),

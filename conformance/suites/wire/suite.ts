@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type CaptureTally, type Datagram, emptyTally, readCapture } from '../../../src/formats/pcap.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
@@ -13,7 +13,6 @@ const samples = /wire_samples\.txt$/
 /** Tests the codecs: every datagram in the corpus's captures and samples must decode, and re-encode to the same bytes. */
 export async function wire({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'wire'
-  if (!corpus || !existsSync(corpus)) return skipped(suite, 'no corpus: give --corpus DIR or set MUSTER_CORPUS')
   const names = wireFiles(corpus)
   if (names.length === 0) return skipped(suite, `no capture below ${corpus}`)
   const results = names.map(name => ({ name, ...checkFile(readFileSync(path.join(corpus, name)), name) }))

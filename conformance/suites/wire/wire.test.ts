@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -9,6 +9,7 @@ import type { Mcast } from '../../../src/formats/totem/packet.ts'
 import { encodeGroupMessage, encodePayload } from '../../../src/formats/totem/payload.ts'
 import { encodeService } from '../../../src/formats/totem/service.ts'
 import { swapped } from '../../../src/formats/totem/testing/swap.ts'
+import { unpack } from '../../../src/testing/archives.ts'
 import { checkSample } from './samples.ts'
 import { checkFile, wire, wireFiles } from './suite.ts'
 
@@ -87,10 +88,6 @@ describe('the wire suite', () => {
       failures: [{ name: 'bad.pcapng.gz', lines: ['neither pcap nor pcapng at offset 0'] }],
       leftOut: [{ name: 'other.pcap', reason: 'no datagram of corosync in it' }],
     })
-    expect(await wire({ corpus: path.join(folder, 'nowhere') })).toMatchObject({
-      played: 0,
-      skipped: expect.any(String),
-    })
   })
   test('compares a sample with its expected fields', () => {
     const hex = '70c00305000100000000000000010000000500000000000000'
@@ -100,10 +97,10 @@ describe('the wire suite', () => {
   })
 })
 
-/** Traffic of a real corosync 3.1.7, which is stored outside the project. */
-const corpus = path.join(process.env.MUSTER_CORPUS ?? '../shared/corpus', 'corosync')
-describe.skipIf(!existsSync(corpus))(`real datagrams in ${corpus} (skipped without it)`, () => {
-  const names = existsSync(corpus) ? wireFiles(corpus) : []
+describe('the recorded datagrams of corosync 3.1.7', () => {
+  const { folder: corpus, remove } = unpack('corosync')
+  afterAll(remove)
+  const names = wireFiles(corpus)
   const seen = new Set<string>()
   test.each(names)('%s comes back byte for byte', name => {
     const { looks, lines, tally } = checkFile(readFileSync(path.join(corpus, name)), name)

@@ -1,8 +1,9 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { Named } from '../../core/machine.ts'
 import { List, rec, setOf } from '../../core/value.ts'
+import { unpack } from '../../testing/archives.ts'
 import { seed, usually } from '../../testing/random.ts'
 import { shipped } from '../testing/specs.ts'
 import { evsCodec } from './codec.ts'
@@ -178,12 +179,11 @@ describe('bytes', () => {
   })
 })
 
-/** Hex dumps of a real corosync 3.1.7 ring; they lie outside the project. */
-const samples = path.join(process.env.MUSTER_CORPUS ?? '../shared/corpus', 'corosync/wire_samples.txt')
-describe.skipIf(!existsSync(samples))(`the datagrams of a real corosync in ${samples} (skipped without it)`, () => {
-  const found = existsSync(samples)
-    ? [...readFileSync(samples, 'utf8').matchAll(/^(\S+) (\d+) bytes.*\n +([0-9a-f]+)\n +(\{.*\})$/gm)]
-    : []
+describe('the recorded datagrams of corosync 3.1.7', () => {
+  const { folder, remove } = unpack('corosync')
+  const samples = readFileSync(path.join(folder, 'corosync', 'wire_samples.txt'), 'utf8')
+  remove()
+  const found = [...samples.matchAll(/^(\S+) (\d+) bytes.*\n +([0-9a-f]+)\n +(\{.*\})$/gm)]
   const whole = found
     .map(one => [...one] as string[])
     .filter(([, , length, text]) => text?.length === 2 * Number(length))
