@@ -26,6 +26,7 @@ const sets: readonly OutsideSet[] = [
     extends: ['survival', 'cib-schema', 'cib-round-trip'],
   },
   { name: 'posted logs', entry: 'logs-as-posted', neededBy: ['posted-logs'], extends: [] },
+  { name: 'damaged captures', entry: 'logs-as-posted/small', neededBy: [], extends: ['wire', 'captures', 'explain'] },
   { name: 'published corosync.conf files', entry: 'confs-as-published', neededBy: [], extends: ['corosync-conf'] },
   { name: 'published booth.conf files', entry: 'booth-conf/published', neededBy: [], extends: ['booth-conf'] },
   { name: 'cases after guides', entry: 'incidents/k1.crm', neededBy: [], extends: ['incidents'] },
