@@ -6,6 +6,7 @@ import { listener } from '../../conformance/checker/logs/listen.ts'
 import { routine } from '../bench/log-mix.ts'
 import { quickTest, requiredWords } from '../formats/required-words.ts'
 import { longestLine } from '../formats/text-lines.ts'
+import { usually } from '../testing/random.ts'
 import { diagnose } from './diagnosis.ts'
 import { keepLatest } from './facts/store.ts'
 import { linesOf } from './lines.ts'
@@ -69,7 +70,7 @@ test('every reader makes the same of a log with and without the sieve', async ()
     const text = parts.flat().join('\n')
     expect(await readings(() => sieved(cut(text, size), 0))).toEqual(await readings(() => cut(text, size)))
   })
-  await fc.assert(same, { seed: 46, numRuns: Number(process.env.MUSTER_ROUNDS ?? 40) })
+  await fc.assert(same, { seed: 46, numRuns: Number(process.env.MUSTER_ROUNDS ?? usually(10)) })
 })
 
 test("the events in Muster's own log are kept", async () => {

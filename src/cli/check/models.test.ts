@@ -10,7 +10,7 @@ if (!program) throw new Error('the specs have errors: muster check says which')
 const machineOf = await linkMachines(program)
 
 /** Small models suffice to test `expect`. `.ci/run` and `.ci/nightly` check the others with `muster check --expect`. */
-const largest = 200
+const largest = thorough ? 200 : 30
 const models = [...modelsOf(program).values()].filter(
   ({ expect, world }) =>
     expect.verdict !== undefined && (expect.distinct ?? largest + 1) <= largest && world.faults.abandoned === 0,

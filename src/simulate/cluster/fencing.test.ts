@@ -6,11 +6,12 @@ import { shippedSpec } from './spec.ts'
 const spec = await shippedSpec()
 const kill = { at: 20_000, kind: 'kill', unit: 'node', on: ['a3'], ms: 7000 }
 
+let seed = 1
+while (!/^a1 a2 a3 with \w+, fenced by host-list$/.test(drawTrial({ spec }, seed).setup.summary)) seed++
+const { setup } = drawTrial({ spec }, seed)
+
 /** Three nodes whose only device has these parameters. */
 async function play(parameters, ...faults) {
-  let seed = 1
-  while (!/^a1 a2 a3 with \w+, fenced by host-list$/.test(drawTrial({ spec }, seed).setup.summary)) seed++
-  const { setup } = drawTrial({ spec }, seed)
   const pairs = Object.entries(parameters).map(
     ([name, value]) => `<nvpair id="${name}" name="${name}" value="${value}"/>`,
   )
