@@ -25,7 +25,9 @@ export async function earlierRelease(
     if (!machines.every(({ name, hash }) => hashes[name] === hash)) continue
     // Parsing takes seconds, and most modules have nothing to do with one stack.
     const roots = sources.filter(({ text }) => text.includes(stack))
-    const needed = new Set(roots.length > 0 ? closure(sources, roots) : sources)
+    // A daemon may assemble a stack that no module declares.
+    const homes = sources.filter(({ text }) => machines.some(({ name }) => text.includes(`\nmachine ${name} `)))
+    const needed = new Set(roots.length > 0 ? closure(sources, [...roots, ...homes]) : sources)
     return loadSpecs(
       archive(),
       sources.filter(one => needed.has(one)),
