@@ -46,7 +46,9 @@ import { resourcesLive } from './resources/suite.ts'
 import { runtime } from './runtime/suite.ts'
 import { satelliteResources } from './satellite-resources/suite.ts'
 import { satellitesLive } from './satellites/suite.ts'
+import { UnknownScenario } from './selection.ts'
 import { sequences, sequencesLive } from './sequences/suite.ts'
+import { cannotRun } from './services/lab-suite.ts'
 import { services } from './services/suite.ts'
 import { simulationMutants } from './simulation/mutants-suite.ts'
 import { simulation, simulationGate } from './simulation/suite.ts'
@@ -266,8 +268,13 @@ async function runSuite(suite: string, options: SuiteOptions, outside: string | 
   const missing = missingData(suite, outside)
   const needed = missing.find(one => one.isNeeded)
   if (needed) return skipped(suite, `${needed.name}: ${needed.reason}`)
-  const result = await (suites[suite] as (typeof suites)[string])(options)
+  const result = await (suites[suite] as (typeof suites)[string])(options).catch(error => refusal(name, error))
   return { ...result, leftOut: [...result.leftOut, ...missing.map(({ name, reason }) => ({ name, reason }))] }
+}
+
+function refusal(suite: string, error: unknown): SuiteResult {
+  if (error instanceof UnknownScenario) return cannotRun(suite, error.message)
+  throw error
 }
 
 function report({

@@ -193,7 +193,7 @@ export interface EvsConfig {
   readonly failToReceive: number
   /** A token with requests on it is not held (`cancel_token_hold_on_retransmit`). */
   readonly cancelHoldOnRetransmit: boolean
-  /** Stale joins are answered too, and a stalled Recovery goes on, as in corosync. Both can livelock. */
+  /** Stale joins are answered too, and a stalled Recovery continues, as in corosync. Both can livelock. */
   readonly answersStaleJoins: boolean
   /** Every message is delivered only once every member has it. corosync never does this. */
   readonly safe: boolean

@@ -68,7 +68,7 @@ machine Evs {
     failToReceive: int = 2_500
     /// A token with requests on it is not held (`cancel_token_hold_on_retransmit`).
     cancelHoldOnRetransmit: bool = false
-    /// Stale joins are answered too, and a stalled Recovery goes on, as in corosync. Both can livelock.
+    /// Stale joins are answered too, and a stalled Recovery continues, as in corosync. Both can livelock.
     answersStaleJoins: bool = false
     /// Every message is delivered only once every member has it. corosync never does this.
     safe: bool = false

@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { checkCapture, wireLawsOf } from '../../conformance/checker/captures/judge.ts'
+import { openCorpus } from '../../conformance/suites/corpus.ts'
 import { benchBesidePacemaker } from '../../conformance/suites/figures/figures.ts'
 import type { AnyMachine, Context, Input, Named } from '../core/machine.ts'
 import { mapOf, rec, setOf } from '../core/value.ts'
@@ -135,9 +136,8 @@ async function codec(): Promise<void> {
 
 /** Checks the largest capture of the corpus ten times. */
 async function captures(): Promise<void> {
-  const folder = path.join(process.env.MUSTER_CORPUS ?? '', 'corosync', 'captures')
-  if (!existsSync(folder))
-    return line('captures', 'skipped: MUSTER_CORPUS names no folder with corosync/captures in it')
+  const corpus = openCorpus(undefined)
+  const folder = path.join(corpus.folder, 'corosync', 'captures')
   const { program } = await loadSpecs()
   const laws = program && (await wireLawsOf(program))
   if (!laws) throw new Error('the specs have errors')
@@ -145,6 +145,7 @@ async function captures(): Promise<void> {
   const [largest] = files
     .map(name => ({ name, bytes: readFileSync(path.join(folder, name)) }))
     .sort((a, b) => b.bytes.length - a.bytes.length)
+  corpus.remove()
   if (!largest) throw new Error(`${folder} has no captures`)
   const { datagrams } = checkCapture(readCapture(largest.bytes), laws)
   const times = 10

@@ -69,6 +69,7 @@ describe('validating a recorded run', () => {
       ...['QuorumOfItsRing', 'RingIds', 'Synchrony', 'StampOrder', 'SameVerdict'],
       ...[
         'recoveredFirst',
+        'storesOneRing',
         'takesTurns',
         'inLine',
         'releasedByAll',

@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { schedulerTests } from '../policy/corpus.ts'
+import { selectedOf } from '../selection.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
 import { clusterIn } from './cluster.ts'
 import { mistakesInLog } from './logs.ts'
@@ -34,8 +35,7 @@ const sample = [
 export async function pacemakerOutputs({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const source = path.join(corpus, 'pacemaker-scheduler')
   if (!existsSync(path.join(tools, 'crm_mon'))) return skipped(suite, 'crm_mon is not installed')
-  const chosen = process.env.MUSTER_SCENARIOS?.split(',') ?? (process.env.MUSTER_NIGHTLY ? undefined : sample)
-  const tests = schedulerTests(source).filter(({ name }) => chosen?.includes(name) ?? true)
+  const tests = selectedOf(schedulerTests(source), ({ name }) => sample.includes(name))
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-outputs-'))
   const file = path.join(folder, 'cib.xml')
   const failures: { name: string; lines: string[] }[] = []
@@ -44,7 +44,7 @@ export async function pacemakerOutputs({ corpus }: SuiteOptions): Promise<SuiteR
     for (const { name, cib } of tests) {
       writeFileSync(file, cib())
       const lines = await mistakesFor(file)
-      if (!lines && !chosen) leftOut.push({ name, reason: 'crm_mon prints no status for it' })
+      if (!lines && !sample.includes(name)) leftOut.push({ name, reason: 'crm_mon prints no status for it' })
       else if (lines?.length !== 0) failures.push({ name, lines: lines ?? ['crm_mon prints no status for it'] })
     }
   } finally {

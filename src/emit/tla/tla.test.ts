@@ -257,7 +257,16 @@ describe('a model as a TLA+ module', () => {
       ...['INIT Init', 'NEXT Next', 'CHECK_DEADLOCK FALSE', 'VIEW Shown', 'INVARIANT oneRing', ''],
     ])
     expect([...made.always.keys()]).toEqual([
-      ...['recoveredFirst', 'takesTurns', 'inLine', 'releasedByAll', 'safeAtAll', 'neverGoesBack', 'agreed'],
+      ...[
+        'recoveredFirst',
+        'storesOneRing',
+        'takesTurns',
+        'inLine',
+        'releasedByAll',
+        'safeAtAll',
+        'neverGoesBack',
+        'agreed',
+      ],
       ...['oneMembership', 'oneRing', 'inIt', 'sameMembers', 'rises'],
     ])
     expect(made.never.get('together')).toBe('Never_together')
