@@ -9,7 +9,7 @@ function afterAnHour(peer: Peer): string {
   peer.send(Buffer.from('new'))
   const socket = new PassThrough()
   peer.connected(socket as unknown as Socket)
-  return String(socket.read())
+  return String(socket.read(socket.readableLength))
 }
 
 test('messages wait for the first connection, and expire only after a break', () => {

@@ -66,7 +66,7 @@ test('Trial reports which of its parameters is invalid', async () => {
     code: 2,
     reason: "delay is 'long', and no time such as 500ms or 2s",
   })
-  expect(await trial({ state: '/dev/null/here' }).run('start')).toMatchObject({ status: 0, code: 1 })
+  expect(await trial({ state: '/dev/null/here' }).run('start')).toMatchObject({ status: 0, code: 2 })
 })
 
 test('Trial no longer runs when the process that started it has ended', async () => {

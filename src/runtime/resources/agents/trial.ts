@@ -174,7 +174,7 @@ function stateFile(): string {
   // Several clusters on one machine may have equal names of nodes and resources.
   const chosen = env.OCF_RESKEY_state || (env.MUSTER_STATE && path.join(env.MUSTER_STATE, 'trial/'))
   const state = chosen || path.join(tmpdir(), `muster-trial-${userInfo().uid}/`)
-  const folder = state.endsWith('/') || statSync(state, { throwIfNoEntry: false })?.isDirectory()
+  const folder = state.endsWith('/') || (existsSync(state) && statSync(state).isDirectory())
   try {
     // The path under /tmp is predictable, so another user could create it first.
     if (!chosen) makeTrustedFolder(state, 0o700)
