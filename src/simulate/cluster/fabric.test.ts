@@ -3,14 +3,14 @@ import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { mutatedSpec, shippedSpec, simulatedMutants } from './spec.ts'
 import { request } from './system.ts'
+import { seedOf } from './testing/seeds.ts'
 
 const spec = await shippedSpec()
 const names = ['a1', 'a2', 'a3']
 const provides = { provides: 'unfencing' }
 const freeze = { at: 20_000, kind: 'sigstop', unit: 'node', on: ['a3'], ms: 25_000 }
 
-let seed = 1
-while (!/^a1 a2 a3 with \w+, fenced by host-list$/.test(drawTrial({ spec }, seed).setup.summary)) seed++
+const seed = seedOf(/^a1 a2 a3 with \w+, fenced by host-list$/)
 const [{ conf }] = drawTrial({ spec }, seed).setup.sites
 
 const pairs = (set, id, values) =>

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
+import { seedOf } from './testing/seeds.ts'
 
 const spec = await shippedSpec()
 const kill = { at: 20_000, kind: 'kill', unit: 'node', on: ['a3'], ms: 7000 }
 
-let seed = 1
-while (!/^a1 a2 a3 with \w+, fenced by host-list$/.test(drawTrial({ spec }, seed).setup.summary)) seed++
+const seed = seedOf(/^a1 a2 a3 with \w+, fenced by host-list$/)
 const { setup } = drawTrial({ spec }, seed)
 
 /** Three nodes whose only device has these parameters. */

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { runSchedule } from './run.ts'
 import { drawTrial } from './simulate.ts'
 import { shippedSpec } from './spec.ts'
+import { seedOf } from './testing/seeds.ts'
 
 const spec = await shippedSpec()
 
 /** Injects these faults into the first drawn cluster whose summary matches. */
 async function play(summary, ...faults) {
-  let seed = 1
-  while (!summary.test(drawTrial({ spec }, seed).setup.summary)) seed++
+  const seed = seedOf(summary)
   const lines = []
   const { violation } = await runSchedule(drawTrial({ spec }, seed), faults, line => lines.push(line))
   return { violated: violation?.property, log: lines.join('\n') }
