@@ -7,11 +7,12 @@ import { createInterface } from 'node:readline'
 import { missingForRing, nsenterArgs } from '../../lab/namespaces.ts'
 import { describeTransport, encrypted, type KnetSetup, plain, Ring } from '../../lab/ring.ts'
 import { compiled, hexOf } from '../corosync-ipc/cpg-probe.ts'
+import { selectedOf } from '../selection.ts'
 
 /**
  * `npm run bench:ring` measures rings of three nodes on this machine, Muster and corosync in turn: deliveries per second at each node, CPU
  * time per message, and the time from a kill -9 until the others have formed a new ring. Both use the same libcpg client. Arguments select
- * parts and transports: `npm run bench:ring -- deliveries knet`.
+ * parts and transports: `npm run bench:ring -- deliveries knet`. MUSTER_SCENARIOS selects sizes.
  */
 const sizes = [
   { bytes: 64, messages: 100_000 },
@@ -103,7 +104,7 @@ async function withRing<T>(kind: Kind, knet: KnetSetup | undefined, use: (one: C
 /** Deliveries per second of each contender, by message size and senders; NaN if some did not arrive in time. */
 async function measure(both: readonly Contender[], knet: KnetSetup | undefined): Promise<Map<string, number[]>> {
   const rates = new Map<string, number[]>()
-  for (const { bytes, messages } of sizes) {
+  for (const { bytes, messages } of selectedOf(sizes.map(one => ({ ...one, name: String(one.bytes) })))) {
     for (const one of both) await timed(one, { senders: nodes.length, messages: messages * warmUps, bytes })
     for (const senders of [1, 3]) {
       const what = `${senders} ${senders === 1 ? 'sender' : 'senders'}, ${bytes} bytes`
