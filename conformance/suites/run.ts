@@ -268,7 +268,7 @@ async function runSuite(suite: string, options: SuiteOptions, outside: string | 
   const missing = missingData(suite, outside)
   const needed = missing.find(one => one.isNeeded)
   if (needed) return skipped(suite, `${needed.name}: ${needed.reason}`)
-  const result = await (suites[suite] as (typeof suites)[string])(options).catch(error => refusal(name, error))
+  const result = await (suites[suite] as (typeof suites)[string])(options).catch(error => refusal(suite, error))
   return { ...result, leftOut: [...result.leftOut, ...missing.map(({ name, reason }) => ({ name, reason }))] }
 }
 

@@ -47,7 +47,7 @@ export async function simulationMutants(): Promise<SuiteResult> {
   const matched = mutants.length - missed.length
   tell(`${matched} of ${mutants.length} found in ${runs} runs from seed ${firstSeed}`)
   if (missed.length > 0) tell(`not found: ${missed.map(one => one.name).join(', ')}`)
-  const least = names?.length ?? pinned
+  const least = MUSTER_SCENARIOS ? mutants.length : pinned
   const failures = matched < least ? [{ name: 'mutants', lines: [`${matched} are found, fewer than ${least}`] }] : []
   return { suite, played: mutants.length, matched, pinned: least, looks: runs, failures, leftOut: [], told }
 }

@@ -28,8 +28,7 @@ import {
   type Token,
   TokenShape,
 } from '../../totem/evs/messages.ts'
-import { note } from '../../totem/scenarios/token-rules.ts'
-import type { Body, Ring } from '../../totem/types.ts'
+import type { Body, Mcasted, Payload, Ring } from '../../totem/types.ts'
 
 /**
  * Recoveries that do not complete. Searches and walks of whole rings do not reach them, so one node faces a scripted member.
@@ -40,6 +39,9 @@ const { int, itemAt } = partialOps(file)
 
 const Ring$ = maker<Ring>('rep', 'seq')
 const Entry$ = maker<Entry>('oldRing', 'aru', 'delivered', 'received')
+const Note$ = maker<Payload>('kind', 'id')
+const Plain$ = maker<Body>('kind', 'payload')
+const Mcasted$ = maker<Mcasted>('ring', 'seq', 'ordinal', 'from', 'safe', 'body')
 const Old$ = maker<Body>('kind', 'of')
 const Mcast$ = maker<Mcast>('kind', 'of')
 
@@ -80,28 +82,35 @@ function react(name: string): Reaction<ResenderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/totem/models/evs-recovery.mu:14 */
+/** spec/totem/models/evs-recovery.mu:13 */
 function onJoin(x: ResenderWork, join: Join, peer: NodeId): void {
   x.send(alter(join, { proc: setOf<NodeId>([1, 2]) }), peer)
 }
 
-/** spec/totem/models/evs-recovery.mu:15 */
+/** spec/totem/models/evs-recovery.mu:14 */
 function onCommitToken(x: ResenderWork, c: CommitToken, peer: NodeId): void {
   const { self } = x
   const mine = Entry$({ oldRing: Ring$({ rep: self, seq: 1 }), aru: 0, delivered: 0, received: true })
   x.send(
-    alter(c, { hop: int(c.hop + 1, '17:24'), index: 2, entries: List.of<Entry>(itemAt(c.entries, 0, '17:55'), mine) }),
+    alter(c, { hop: int(c.hop + 1, '16:24'), index: 2, entries: List.of<Entry>(itemAt(c.entries, 0, '16:55'), mine) }),
     peer,
   )
 }
 
-/** spec/totem/models/evs-recovery.mu:19 */
+/** spec/totem/models/evs-recovery.mu:18 */
 function onToken(x: ResenderWork, t: Token, peer: NodeId): void {
   const { config, self } = x
-  const old = note(1, self)
+  const old = Mcasted$({
+    ring: Ring$({ rep: self, seq: 1 }),
+    seq: 1,
+    ordinal: 0,
+    from: self,
+    safe: false,
+    body: Plain$({ kind: 'Plain', payload: Note$({ kind: 'Note', id: 1 }) }),
+  })
   const body2 = config.installsEarly ? old.body : Old$({ kind: 'Old', of: old })
   x.send(Mcast$({ kind: 'Mcast', of: alter(old, { ring: t.ring, body: body2 }) }), peer)
-  x.send(alter(t, { hop: int(t.hop + 1, '23:24'), seq: 1 }), peer)
+  x.send(alter(t, { hop: int(t.hop + 1, '29:24'), seq: 1 }), peer)
 }
 
 const settings: Settings<ResenderConfig> = {
@@ -125,7 +134,7 @@ const rules: Rules<ResenderConfig, ResenderState> = {
 
 /**
  * Agrees to a ring, and multicasts its message 1 at every visit of the token.
- * (spec/totem/models/evs-recovery.mu:9)
+ * (spec/totem/models/evs-recovery.mu:8)
  */
 export const Resender: Machine<ResenderConfig, ResenderState, {
   hears: never,
@@ -135,7 +144,7 @@ export const Resender: Machine<ResenderConfig, ResenderState, {
   kind: 'machine',
   name: 'Resender',
   module: 'totem/models/evs-recovery',
-  hash: 'd8913595221c3b510a58fe9bb988e5a825b9b6a31b8449216a1b6f9d7a15b0d1',
+  hash: '415d0eeb0e48278e077fd6650e0193d6092f3e1e056458ea9b4e2db42a65d5f6',
   config: settings.fields,
   phases: [],
   state: rules.state,

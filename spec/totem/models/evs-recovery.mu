@@ -1,9 +1,8 @@
 /// Recoveries that do not complete. Searches and walks of whole rings do not reach them, so one node faces a scripted member.
 
-use totem/types: Ring, Body
+use totem/types: Ring, Body, SequencedMessage
 use totem/evs/messages: CommitToken, Entry, Join, Mcast, Token
 use totem/models/ring-rules: Membership, storesOneRing
-use totem/scenarios/token-rules: note
 
 /// Agrees to a ring, and multicasts its message 1 at every visit of the token.
 machine Resender {
@@ -17,7 +16,14 @@ machine Resender {
     send c with { hop: c.hop + 1, index: 2, entries: [c.entries[0], mine] } to peer
   }
   on Token as t from peer {
-    let old = note(1, self)
+    let old = SequencedMessage(
+      Ring(rep: self, seq: 1),
+      seq: 1,
+      ordinal: 0,
+      from: self,
+      safe: false,
+      body: Plain(Note(id: 1))
+    )
     let body: Body = if config.installsEarly then old.body else Old(old)
     send Mcast(old with { ring: t.ring, body: body }) to peer
     send t with { hop: t.hop + 1, seq: 1 } to peer
