@@ -56,7 +56,10 @@ export class Extent {
       header.model === undefined && node.stack.machines.some(one => one.name === name)
     if (isSimulated(header, time)) this.#unobserved.add('timers, saves and sends of a simulated run')
     else if (!header.observed) this.#unobserved.add('saves, sends and agents in traces that do not record them')
-    else if (has('Executor')) this.#unobserved.add('the parameters of agents, alert agents and the watchdog')
+    else if (has('Executor'))
+      this.#unobserved.add(
+        'the parameters, timeouts and standards of agents, the content of states over 64 KiB, alert agents and the watchdog',
+      )
     else if (has('Ticket') || has('ManualTicket'))
       this.#unobserved.add("the writing of tickets to a site's CIB, and their handlers")
   }

@@ -27,6 +27,7 @@ import {
 import type { Header } from '../../trace/format.ts'
 import { readTrace } from '../../trace/read.ts'
 import { importApp } from '../shared/load-app.ts'
+import { keepHeapTight } from '../shared/tight-heap.ts'
 
 export interface TraceOptions extends Selection {
   readonly model?: string | undefined
@@ -60,6 +61,7 @@ export async function checkTraceFiles(
   const edited = own && spec === undefined ? editedSince(files, program) : []
   if (!plain && edited.length === 0) {
     const laws = { ...(await lawsOf(program, model)), mixed }
+    keepHeapTight()
     return unlessExtern(
       spec === undefined ? await conformAcrossReleases(files, laws, options) : conform(files, laws, options),
     )

@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs'
-import { setFlagsFromString } from 'node:v8'
 import type { NodeId } from '../../core/machine.ts'
 import { shellWord } from '../../core/shell.ts'
 import { type FileFacts, keepLatest } from '../../diagnose/facts/store.ts'
@@ -12,6 +11,7 @@ import type { CorosyncConf } from '../../formats/corosync-conf.ts'
 import { nodeOf } from '../../formats/corosync-messages.ts'
 import { archiveMembers } from '../../formats/input/archive-members.ts'
 import { headOf, piecesOf } from '../../formats/input/files.ts'
+import { keepHeapTight } from './tight-heap.ts'
 
 export interface LogFile {
   readonly file: string
@@ -39,8 +39,7 @@ export async function readLogSources(
   idle: FileFacts[] = [],
 ): Promise<readonly Teller[] | string> {
   const given: GivenLog[] = []
-  // By default V8 lets the heap grow to four times what is in use.
-  setFlagsFromString('--heap-growing-percent=25')
+  keepHeapTight()
   const keep = keeper()
   for (const { file, node } of files) {
     const name = nameOf(file)
