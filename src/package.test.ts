@@ -49,7 +49,9 @@ describe('the package', () => {
   test('holds the examples that its pages name', () => {
     // The pages on projects name the files of a project.
     const pages = [...packed].filter(file => file.endsWith('.md') && !file.startsWith('src/docs/write/'))
-    const named = pages.flatMap(page => text(page).match(/\b(?:conformance\/examples|traces)\/[\w./-]*\w/g) ?? [])
+    const named = pages.flatMap(
+      page => text(page).match(/(?<!checker\/)\b(?:conformance\/examples|traces)\/[\w./-]*\w/g) ?? [],
+    )
     expect(named.length).toBeGreaterThan(0)
     const missing = named.filter(name => ![...packed].some(file => file === name || file.startsWith(`${name}/`)))
     expect([...new Set(missing)]).toEqual([])
