@@ -23,10 +23,20 @@ export async function closeAndRecheck(lab: Lab): Promise<string[]> {
   return failures.length > 0 ? [`in ${lab.folder}:`, ...failures] : []
 }
 
+/** The verdicts that are not `accepted` in a scenario with several sites. */
+export interface ExpectedAtSites {
+  readonly firstSite?: ExpectedVerdict
+  readonly tickets?: ExpectedVerdict
+}
+
 /** Checks the cluster of each site, and the ticket members on all hosts. Returns the failures. */
-export async function recheckSites(sites: readonly (readonly Host[])[], all: readonly Host[]): Promise<string[]> {
-  const clusters = await Promise.all(sites.map(site => recheckCluster(site)))
-  return [...clusters.flat(), ...(await recheckStores(all.map(stateFolders), { only: 'ticket' }))]
+export async function recheckSites(
+  sites: readonly (readonly Host[])[],
+  all: readonly Host[],
+  { firstSite, tickets }: ExpectedAtSites = {},
+): Promise<string[]> {
+  const clusters = await Promise.all(sites.map((site, i) => recheckCluster(site, i === 0 ? firstSite : undefined)))
+  return [...clusters.flat(), ...(await recheckStores(all.map(stateFolders), { only: 'ticket', expected: tickets }))]
 }
 
 /** The files of `--trace /var/log/NAME` that exist, with the rotated ones. */

@@ -183,7 +183,16 @@ export const registryScenarios: Readonly<Record<string, Scenario>> = {
   restarts_while_releasing: { play: restartsWhileReleasing },
   manual_wiped: { play: manualWiped, manual: true },
   member_moves: { play: memberMoves, ...floating },
-  site_splits: { play: siteSplits, nodes: 2, floating: true, fencing: false },
+  site_splits: {
+    play: siteSplits,
+    nodes: 2,
+    floating: true,
+    fencing: false,
+    expected: {
+      firstSite: { verdict: 'rejected', cause: /once does not hold/, because: 'the site splits without fencing' },
+      tickets: { verdict: 'undetermined', cause: /appears twice/, because: 'both halves run the same member' },
+    },
+  },
   pacemaker_bids: { play: bids, stack: 'pacemaker' },
   pacemaker_member_moves: { play: memberMoves, stack: 'pacemaker', ...floating },
   ...Object.fromEntries(

@@ -140,7 +140,7 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   reboot: { play: reboot },
   node_dies: { play: nodeDies },
   node_of_three_dies: { play: nodeDies, nodes: 3 },
-  node_restarts: { play: nodeRestarts },
+  node_restarts: { play: nodeRestarts, longLease: true },
   site_shuts_down: { play: siteShutsDown },
   stop_fails: { play: stopFails },
   cut_while_busy: { play: cutWhileBusy },

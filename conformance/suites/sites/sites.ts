@@ -25,6 +25,8 @@ export interface Layout {
   readonly memberByHand?: boolean
   readonly fencing?: boolean
   readonly manual?: boolean
+  /** The lease outlasts the restart of a daemon on a busy machine. */
+  readonly longLease?: boolean
   /** The commit of the release that each host runs until it is upgraded. */
   readonly earlier?: string
   /** The CIB of both sites, in place of the one with `shop`. */
@@ -72,7 +74,7 @@ export class Sites {
       `arbitrator = ${addressOf(nodes + 2)}`,
     ]
     const times = [
-      `expire = ${layout.floating ? floatingExpire : expire}`,
+      `expire = ${layout.floating || layout.longLease ? floatingExpire : expire}`,
       'renewal-freq = 3',
       'timeout = 500ms',
       'retries = 3',
