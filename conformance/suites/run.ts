@@ -289,7 +289,7 @@ function report({
   skipped,
 }: SuiteResult): string {
   if (skipped !== undefined) return `${pc.yellow('skipped')} ${suite}: ${skipped}\n`
-  const head = matched >= pinned ? pc.green('matched') : pc.red('differs')
+  const head = matched >= pinned && failures.length === 0 ? pc.green('matched') : pc.red('differs')
   const lines = [`${head} ${suite}: ${matched} of ${played} scenarios, ${looks} comparisons`]
   for (const line of told ?? []) lines.push(`  ${line}`)
   for (const { name, lines: differences } of failures)

@@ -26,7 +26,7 @@ const runsPerProgram = 100
 /**
  * Measures how many known faults of the controller and of tickets the steered search finds from fresh seeds. The search runs on specs
  * with all mutants at once, and knows only their coverage. A mutant counts as found, and is taken out, when a run violates a property
- * with that mutant alone, and none with the shipped specs.
+ * with that mutant alone, and none with the shipped specs. A violation with the shipped specs fails the suite.
  *
  * MUSTER_CAP limits the CPU seconds for which a mutant is sought, and so those of the whole suite. MUSTER_SEED selects the range of
  * seeds, and MUSTER_SCENARIOS selects other mutants than `knownFaults`.
@@ -43,12 +43,13 @@ export async function simulationMutants(): Promise<SuiteResult> {
     if (MUSTER_VERBOSE) process.stderr.write(`${line}\n`)
   }
   const firstSeed = seedBase + seedsPerRange * Number(MUSTER_SEED)
-  const { missed, runs } = await hunt(mutants, firstSeed, Number(MUSTER_CAP), tell)
+  const { missed, runs, shippedFaults } = await hunt(mutants, firstSeed, Number(MUSTER_CAP), tell)
   const matched = mutants.length - missed.length
   tell(`${matched} of ${mutants.length} found in ${runs} runs from seed ${firstSeed}`)
   if (missed.length > 0) tell(`not found: ${missed.map(one => one.name).join(', ')}`)
   const least = MUSTER_SCENARIOS ? mutants.length : pinned
   const failures = matched < least ? [{ name: 'mutants', lines: [`${matched} are found, fewer than ${least}`] }] : []
+  if (shippedFaults.length > 0) failures.push({ name: 'the shipped specs', lines: shippedFaults })
   return { suite, played: mutants.length, matched, pinned: least, looks: runs, failures, leftOut: [], told }
 }
 
@@ -57,11 +58,12 @@ async function hunt(
   firstSeed: number,
   cap: number,
   tell: (line: string) => void,
-): Promise<{ readonly missed: readonly TMutant[]; readonly runs: number }> {
+): Promise<{ readonly missed: readonly TMutant[]; readonly runs: number; readonly shippedFaults: string[] }> {
   const shipped = await shippedSpec()
   const [compiler, steering, r] = [createCompiler(shipped), createSteering(firstSeed), random(firstSeed)]
   const began = cpuSeconds()
   let [missed, runs] = [mutants, 0]
+  const shippedFaults: string[] = []
   let program: FaultyProgram | undefined
   for (; missed.length > 0 && cpuSeconds() - began < cap; runs++) {
     if (!program || runs % runsPerProgram === 0) program = await compiler.programOf(missed, r)
@@ -70,6 +72,7 @@ async function hunt(
     const { violation } = await steering.run(lineage, trial)
     if (!violation) continue
     const own = await violationOf(trial, shipped)
+    if (own) shippedFaults.push(`${lineageText(lineage)} violates ${own.property}`)
     const found = own ? undefined : await culpritOf(trial, violation, program, compiler)
     const subject = found?.mutant.name ?? (own ? 'the shipped specs' : 'several mutants together')
     const { property } = own ?? found?.violation ?? violation
@@ -78,7 +81,7 @@ async function hunt(
     missed = missed.filter(one => one !== found.mutant)
     program = undefined
   }
-  return { missed, runs }
+  return { missed, runs, shippedFaults }
 }
 
 /** Replays a run with the mutants of each machine, and then with each of those. Mutants that name the property are tried first. */
