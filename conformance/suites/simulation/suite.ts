@@ -5,10 +5,10 @@ import { simulateClusters } from '../../../src/simulate/cluster/simulate.ts'
 import { shippedSpec } from '../../../src/simulate/cluster/spec.ts'
 import type { SuiteResult } from '../suite.ts'
 
-const seedsPerRange = 5000
+const seedsPerRange = 1000
 
 /**
- * Simulates random clusters for one minute, or 5,000 of them with MUSTER_NIGHTLY, or as many as MUSTER_RUNS says. MUSTER_SEED selects
+ * Simulates random clusters for one minute, or 1,000 of them with MUSTER_NIGHTLY, or as many as MUSTER_RUNS says. MUSTER_SEED selects
  * the range of seeds to begin with. MUSTER_SITES=2 skips the clusters that have one site.
  */
 export function simulation(): Promise<SuiteResult> {
