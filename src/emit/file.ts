@@ -43,7 +43,7 @@ export class Context {
     const reached = new Set<TFn>([fn])
     const exprs: TExpr[] = []
     for (const one of reached) {
-      const own = [...expressionsOf(one)]
+      const own = expressionsOf(one)
       exprs.push(...own)
       for (const called of callsIn(own)) reached.add(called)
     }

@@ -134,7 +134,7 @@ export class ConstantPropagation {
       if (!staticKinds.has(part.kind)) return true
       if (part.kind !== 'call' || seen.has(part.fn)) return false
       seen.add(part.fn)
-      return [...expressionsOf(part.fn)].some(one => isOpen(one, true))
+      return expressionsOf(part.fn).some(one => isOpen(one, true))
     }
     return ![...within(expr)].some(part => isOpen(part, false))
   }

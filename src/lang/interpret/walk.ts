@@ -137,9 +137,13 @@ export function* expressionsIn(block: TBlock): Generator<TExpr> {
   for (const stmt of statementsIn(block)) for (const expr of partsOfStmt(stmt).exprs) yield* within(expr)
 }
 
-export function* expressionsOf(fn: TFn): Generator<TExpr> {
-  if ('expr' in fn.body) yield* within(fn.body.expr)
-  else yield* expressionsIn(fn.body.block)
+// Cached, because an analysis visits a function once for each of its indirect callers.
+const bodyExpressions = new WeakMap<TFn['body'], readonly TExpr[]>()
+
+export function expressionsOf({ body }: TFn): readonly TExpr[] {
+  const all = bodyExpressions.get(body) ?? [...('expr' in body ? within(body.expr) : expressionsIn(body.block))]
+  bodyExpressions.set(body, all)
+  return all
 }
 
 // Cached, because many models share a machine.
