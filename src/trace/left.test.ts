@@ -4,12 +4,11 @@ import type { Stack } from '../core/stack.ts'
 import { rec, setOf } from '../core/value.ts'
 import { createHost } from '../runtime/host/host.ts'
 import { simClock } from '../simulate/sim-clock.ts'
-import { linkMachines, loadSpecs } from '../spec-loader/load.ts'
+import { generatedMachine } from '../testing/shipped.ts'
 import { decodeInput } from './events.ts'
 import type { Event, Header } from './format.ts'
 
-const { program } = await loadSpecs()
-const machine = (await linkMachines(program as never))('Ticket')
+const machine = await generatedMachine('Ticket')
 const config = machine.configure(1, { sites: setOf([1, 2]), expire: 6000, renewalFreq: 3000 })
 const node = {
   self: 1,

@@ -9,14 +9,15 @@ import type { TicketConf } from '../../../src/formats/booth/tickets.ts'
 import { createHost, type Host } from '../../../src/runtime/host/host.ts'
 import { ticketNode } from '../../../src/runtime/tickets/configure.ts'
 import { fromDatagram, toDatagram } from '../../../src/runtime/tickets/messages.ts'
-import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
+import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
+import { linkMachines } from '../../../src/spec-loader/load.ts'
 import { conform } from '../traces/conform.ts'
 import { lawsOf } from '../traces/laws.ts'
 import { report } from '../traces/report.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-booth-'))
 afterAll(() => rmSync(folder, { recursive: true }))
-const { program } = await loadSpecs()
+const { program } = await loadDaemonSpecs()
 if (!program) throw new Error('the specs have errors')
 const [machineOf, laws] = [await linkMachines(program), await lawsOf(program)]
 const text = 'site = 10.0.0.1\nsite = 10.0.0.2\narbitrator = 10.0.0.3\nticket = shop\nacquire-after = 60\n'

@@ -3,7 +3,8 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import type { MachineState, Named } from '../../../src/core/machine.ts'
 import { rec } from '../../../src/core/value.ts'
 import type { CommitToken, OrfToken } from '../../../src/formats/totem/packet.ts'
-import { loadSpecs, packageRoot, readSources } from '../../../src/spec-loader/load.ts'
+import { packageRoot, readSources } from '../../../src/spec-loader/load.ts'
+import { programWith } from '../../../src/testing/shipped.ts'
 import { checkCapture, type WireLaws, wireLawsOf } from './judge.ts'
 import { signalSource } from './signals.ts'
 import * as r from './testing/ring.ts'
@@ -11,8 +12,7 @@ import { captured, capturedTwice, commit, formed, join, passedOn, plain, type Se
 
 let laws: WireLaws
 beforeAll(async () => {
-  const { program } = await loadSpecs()
-  laws = (program && (await wireLawsOf(program))) as WireLaws
+  laws = (await wireLawsOf(await programWith('WireLaws', 'Evs'))) as WireLaws
 })
 
 const nodeid = (id: number) => ({ header: { nodeid: id, targetNodeid: 0 } })

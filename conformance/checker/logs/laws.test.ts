@@ -2,15 +2,15 @@ import path from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { AnyMachine, NodeId } from '../../../src/core/machine.ts'
 import { type CorosyncConf, readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { loadSpecs, packageRoot, readSources } from '../../../src/spec-loader/load.ts'
+import { packageRoot, readSources } from '../../../src/spec-loader/load.ts'
+import { programWith } from '../../../src/testing/shipped.ts'
 import { explained } from './expected.ts'
 import { judgeLogs, logLawsOf } from './judge.ts'
 import { alone, boot, coarse, conf, formed, gather, joins, logsOf, lost, type Said, wholeRun } from './testing/logs.ts'
 
 let laws: AnyMachine
 beforeAll(async () => {
-  const { program } = await loadSpecs()
-  laws = (program && (await logLawsOf(program))) as AnyMachine
+  laws = (await logLawsOf(await programWith('LogLaws'))) as AnyMachine
 })
 
 const plain = readCorosyncConf(conf(), 'corosync.conf').conf as CorosyncConf

@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import type { AnyMachine } from '../../../src/core/machine.ts'
-import { loadSpecs } from '../../../src/spec-loader/load.ts'
+import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
 import { boots, simulateRun, stops } from '../../suites/traces/simulate-run.ts'
 import { conform } from './conform.ts'
 import { lawsOf } from './laws.ts'
 
 // The node has enough votes for quorum before it installs any view.
 it('accepts a cluster of one node', async () => {
-  const { program } = await loadSpecs()
+  const { program } = await loadDaemonSpecs()
   if (!program) throw new Error('the shipped specs have errors')
   const laws = await lawsOf(program)
   const hash = (name: string) => [...program.modules.values()].flatMap(m => m.machines).find(m => m.name === name)?.hash

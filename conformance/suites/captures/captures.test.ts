@@ -11,8 +11,8 @@ import { encodeFrame } from '../../../src/formats/knet/frame.ts'
 import { captureHead, isCapture } from '../../../src/formats/pcap.ts'
 import { ethernet, ipv4, ipv6, pcap, sll2, tagged, udp } from '../../../src/formats/testing/captures.ts'
 import { encodePacket } from '../../../src/formats/totem/encode-packet.ts'
-import { loadSpecs } from '../../../src/spec-loader/load.ts'
 import { printed } from '../../../src/testing/printed.ts'
+import { programWith } from '../../../src/testing/shipped.ts'
 import { checkCapture, type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
 import { checkCaptureFile } from '../../checker/captures/judge-file.ts'
 import { reportCapture } from '../../checker/captures/report.ts'
@@ -32,8 +32,7 @@ import { captures, checkMutants } from './suite.ts'
 const folder = mkdtempSync(path.join(tmpdir(), 'muster-captures-'))
 let laws: WireLaws
 beforeAll(async () => {
-  const { program } = await loadSpecs()
-  laws = (program && (await wireLawsOf(program))) as WireLaws
+  laws = (await wireLawsOf(await programWith('WireLaws', 'Evs'))) as WireLaws
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 

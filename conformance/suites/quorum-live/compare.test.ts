@@ -4,16 +4,14 @@ import type { Named } from '../../../src/core/machine.ts'
 import { random } from '../../../src/core/random.ts'
 import { rec } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
+import { generatedMachine } from '../../../src/testing/shipped.ts'
 import type { ObservedQuorum } from '../quorum/scenario.ts'
 import { compare } from './compare.ts'
 import { formatComparison } from './format.ts'
 import { generateScenario } from './generate.ts'
 import { type Entry, streamOfLog } from './stream.ts'
 
-const { program } = await loadSpecs()
-if (!program) throw new Error('the shipped specs have errors')
-const machine = (await linkMachines(program))('Votequorum')
+const machine = await generatedMachine('Votequorum')
 
 const text = `totem {\nversion: 2\ntransport: udpu\n}\nnodelist {\n${[1, 2, 3]
   .map(id => `node {\nring0_addr: 10.0.0.${id}\nnodeid: ${id}\n}\n`)

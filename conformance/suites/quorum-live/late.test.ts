@@ -4,8 +4,8 @@ import type { Named } from '../../../src/core/machine.ts'
 import { initialState, type Node, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { rec, setOf } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
 import { thorough, usually } from '../../../src/testing/random.ts'
+import { generatedMachine } from '../../../src/testing/shipped.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import { outcomesOf, outcomesWithServices, outcomesWithTimers, promptOutcomesOf } from './orders.ts'
 
@@ -15,9 +15,7 @@ import { outcomesOf, outcomesWithServices, outcomesWithTimers, promptOutcomesOf 
  * outcomes as the turns of a synchronised service.
  */
 
-const { program } = await loadSpecs()
-if (!program) throw new Error('the shipped specs have errors')
-const machine = (await linkMachines(program))('Votequorum')
+const machine = await generatedMachine('Votequorum')
 
 interface Member {
   readonly modelNode: Node
@@ -193,7 +191,7 @@ describe('sending nodeinfo late', () => {
     expect(found).toEqual(['1 quorate, 2 of 2 (2) votes, quorum 2 | 2 not quorate, 2 of 4 (4) votes, quorum 3'])
   })
 
-  it('is sampled to count the rings whose outcomes it changes', () => {
+  it.runIf(thorough)('is sampled to count the rings whose outcomes it changes', () => {
     const kinds: Record<string, (one: Cluster) => Cluster> = {
       'equal votes': without(/expected_votes:|last_man/),
       'and last_man_standing': without(/expected_votes:/),

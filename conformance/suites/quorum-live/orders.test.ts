@@ -3,13 +3,11 @@ import type { Named } from '../../../src/core/machine.ts'
 import { initialState, type NodeState, nodeStep } from '../../../src/core/stack.ts'
 import { rec, setOf } from '../../../src/core/value.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
+import { generatedMachine } from '../../../src/testing/shipped.ts'
 import { votequorumNode } from '../quorum/play.ts'
 import { outcomesOf, type RingMember } from './orders.ts'
 
-const { program } = await loadSpecs()
-if (!program) throw new Error('the shipped specs have errors')
-const machine = (await linkMachines(program))('Votequorum')
+const machine = await generatedMachine('Votequorum')
 
 /** Three nodes that have just started. */
 function three(quorum: string): Map<number, RingMember> {

@@ -2,15 +2,13 @@ import { expect, it } from 'vitest'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
 import { encodeGroupMessage, encodePayload } from '../../../src/formats/totem/payload.ts'
 import { encodeService, encodeSync } from '../../../src/formats/totem/service.ts'
-import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
+import { generatedMachine } from '../../../src/testing/shipped.ts'
 import { captured, type Sent } from '../../checker/captures/testing/ring.ts'
 import { explainRun } from './captures-suite.ts'
 import type { ObservedQuorum } from './scenario.ts'
 import { wireRings } from './wire-rings.ts'
 
-const { program } = await loadSpecs()
-if (!program) throw new Error('the shipped specs have errors')
-const machines = ['Votequorum', 'Sync'].map(await linkMachines(program))
+const machines = await Promise.all(['Votequorum', 'Sync'].map(generatedMachine))
 
 const build = { kind: 'SyncServiceBuild', ring: { rep: 1, seq: 5 }, services: [5] } as const
 const barrier = { kind: 'SyncBarrier', ring: { rep: 1, seq: 5 } } as const

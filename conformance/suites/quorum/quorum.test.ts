@@ -4,16 +4,14 @@ import path from 'node:path'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
 import { unpack } from '../../../src/testing/archives.ts'
+import { generatedMachine } from '../../../src/testing/shipped.ts'
 import { play, playLogs } from './play.ts'
 import { readReal } from './read-real.ts'
 import { readVqsim } from './read-vqsim.ts'
 import type { Action, ObservedQuorum, Scenario } from './scenario.ts'
 
-const { program } = await loadSpecs()
-if (!program) throw new Error('the shipped specs have errors')
-const machine: AnyMachine = (await linkMachines(program))('Votequorum')
+const machine: AnyMachine = await generatedMachine('Votequorum')
 
 function configuration(nodes: number, quorum: string): string {
   const list = Array.from({ length: nodes }, (_, i) => `node {\nring0_addr: 127.0.0.${i + 1}\nnodeid: ${i + 1}\n}\n`)

@@ -1,13 +1,11 @@
 import { expect, it } from 'vitest'
 import type { AnyMachine } from '../../../src/core/machine.ts'
 import { readCorosyncConf } from '../../../src/formats/corosync-conf.ts'
-import { linkMachines, loadSpecs } from '../../../src/spec-loader/load.ts'
+import { generatedMachine } from '../../../src/testing/shipped.ts'
 import { playLogs } from './play.ts'
 import { readLog } from './read-log.ts'
 
-const { program } = await loadSpecs()
-if (!program) throw new Error('the shipped specs have errors')
-const machine: AnyMachine = (await linkMachines(program))('Votequorum')
+const machine: AnyMachine = await generatedMachine('Votequorum')
 
 const lines = [
   ['MAIN  ', 'Corosync Cluster Engine 3.1.7 starting up'],

@@ -7,7 +7,7 @@ import { interpretMachine } from '../../lang/interpret/machine.ts'
 import { mutated } from '../../lang/mutate.ts'
 import type { TMutant, TProgram } from '../../lang/typed.ts'
 import { simulationRuns } from '../../simulate/model/runs.ts'
-import { closure, loadSpecs, machinesOf, modelsOf } from '../../spec-loader/load.ts'
+import { closure, machinesOf, modelsOf, readSources, shippedFolder } from '../../spec-loader/load.ts'
 import { thorough } from '../../testing/random.ts'
 
 /** The two halves of `RepeatedTokensCount`. `Deaths` catches them only together. */
@@ -23,7 +23,7 @@ const halves = `use totem/evs: Evs
     caught by noticed
   }`
 
-const { sources: all } = await loadSpecs()
+const all = readSources(shippedFolder())
 const sources = closure(
   all,
   all.filter(one => ['totem/models/simulated-rules', 'totem/models/evs'].includes(one.module)),

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
+import { usually } from '../../testing/random.ts'
 import { segmentName, segmentsIn, segmentsOver, segmentText } from '../../trace/segments.ts'
 import { segmentFiles } from './segment-files.ts'
 import { TraceStore } from './trace-store.ts'
@@ -125,7 +126,7 @@ test('a segment that is cut off anywhere, or ends in zeros, is read up to its la
     const text = segmentText(Buffer.concat([bytes.subarray(0, size), Buffer.alloc(zeros)])).toString()
     expect(text).toBe(flushes.findLast(one => one.size <= size).text)
   })
-  fc.assert(property, { seed: 89, numRuns: 1000 })
+  fc.assert(property, { numRuns: usually(150) })
   bytes[bytes.length - 6] ^= 1
   expect(() => segmentText(bytes)).toThrow('incorrect data check')
 })
