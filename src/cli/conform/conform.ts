@@ -8,6 +8,7 @@ import { hasStatus, isPlainTrace, notTrace, type RecordingKind, recordingKind } 
 import { withFiles } from '../../formats/input/files.ts'
 import { seriesIn } from '../../formats/input/series.ts'
 import { isReport } from '../../formats/input/support.ts'
+import type { TProgram } from '../../lang/typed.ts'
 import { loadSpecs, loadUsed, packageRoot, readSources, shippedFolder } from '../../spec-loader/load.ts'
 import { parseSegmentName } from '../../trace/segments.ts'
 import { logFileOf } from '../shared/read-logs.ts'
@@ -132,9 +133,16 @@ async function conformFiles(
     }
     return code
   }
-  const program = programOf(await loadSpecs(options.spec ?? shippedFolder()))
+  const program = await programFor(options, ['totem/evs', 'totem/properties/wire', 'ticket/properties/captures'])
   if (typeof program === 'string') return misuse(program)
   return (await import('./captures.ts')).conformCaptures(files, program, options)
+}
+
+/** Loads `--spec`, or only these shipped modules: checking all of them takes longer than reading most inputs. */
+async function programFor({ spec }: ConformOptions, modules: readonly string[]): Promise<TProgram | string> {
+  if (spec !== undefined) return programOf(await loadSpecs(spec))
+  const roots = readSources(shippedFolder()).filter(one => modules.includes(one.module))
+  return programOf(await loadUsed(shippedFolder(), ...roots))
 }
 
 async function conformLogFiles(
@@ -143,11 +151,7 @@ async function conformLogFiles(
   nameOf: (file: string) => string,
   sources: InputSources = { files: [], reports: [] },
 ): Promise<number> {
-  // Load only the monitor for logs: type-checking all shipped specs takes longer than reading most logs.
-  const laws = () => readSources(shippedFolder()).filter(one => one.module === 'totem/properties/logs')
-  const program = programOf(
-    await (options.spec === undefined ? loadUsed(shippedFolder(), ...laws()) : loadSpecs(options.spec)),
-  )
+  const program = await programFor(options, ['totem/properties/logs'])
   if (typeof program === 'string') return misuse(program)
   return await conformLogs(files.map(logFileOf), program, {
     json: options.json === true,
