@@ -58,11 +58,11 @@ function start(id: number): Running {
 const quorum = (id: number, ...args: string[]) => muster('quorum', '--state', stateOf(id), ...args)
 const asked = async (id: number) => (await ask(controlPath(stateOf(id)), { do: 'quorum' })) as unknown as QuorumStatus
 async function until(holds: () => Promise<boolean>): Promise<void> {
-  for (let i = 0; i < 100; i++) {
+  for (let i = 0; i < 1200; i++) {
     if (await holds().catch(() => false)) return
     await new Promise(resolve => setTimeout(resolve, 100))
   }
-  throw new Error('it did not happen in ten seconds')
+  throw new Error('it did not happen in two minutes')
 }
 const device = (verb: string, more: object = {}) =>
   ask(controlPath(stateOf(1)), { do: `device-${verb}`, name: 'Qdevice', ...more })

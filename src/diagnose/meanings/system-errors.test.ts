@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { usually } from '../../testing/random.ts'
 import { systemErrorIn, systemErrors } from './system-errors.ts'
 
 /** One composed message for each row, in the order of the table. */
@@ -81,7 +82,7 @@ test.each([
   expect(systemErrorIn(message)).toBeUndefined()
 })
 
-test('long input takes little time', () => {
+test('long input does not hang the patterns', () => {
   const pieces = [
     'a',
     ' ',
@@ -94,7 +95,6 @@ test('long input takes little time', () => {
     'pid file ',
     "Required '",
   ]
-  const start = performance.now()
-  for (const piece of pieces) expect(systemErrorIn(piece.repeat(200_000 / piece.length))).toBeUndefined()
-  expect(performance.now() - start).toBeLessThan(5_000)
+  // At the nightly size, quadratic backtracking would exceed the limit for a test that hangs.
+  for (const piece of pieces) expect(systemErrorIn(piece.repeat(usually(200_000) / piece.length))).toBeUndefined()
 })

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
+import { chmodSync, copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -143,6 +143,8 @@ test('the CIB that an earlier release stored is opened and run', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-kept-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   copyFileSync(path.join(import.meta.dirname, '../../../traces/2026-12-23/kept_1'), path.join(folder, 'kept_1'))
+  // A clone made with umask 002 is writable for the group, and the store would refuse such a file.
+  chmodSync(path.join(folder, 'kept_1'), 0o600)
   const { state } = openStore(folder, stack, 1, { adapt: withCurrentCib }).kept
   const { other, sendSignal, work, status } = stage(among(members), state)
   other('Enough', {})
