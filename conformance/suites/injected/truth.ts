@@ -66,7 +66,8 @@ export function falsehoods(truth: Truth, { answers }: Diagnosis, log: string): s
     const text = named(printed)
     const require = (holds: boolean) => holds || wrong.push(text)
     require(told.length > 0 && !text.includes('undefined'))
-    for (const [, victim = ''] of text.matchAll(/(\S+) was fenced/g)) require(fenced.includes(victim))
+    // A quoted line of DRBD may say "(peer was fenced)", which is no statement of the diagnosis.
+    for (const [, victim = ''] of text.matchAll(/(\S+)(?<!\(peer) was fenced/g)) require(fenced.includes(victim))
     for (const [, victim] of text.matchAll(/(\S+) was to be fenced|The log of (\S+) breaks off/g))
       require((victim ?? node) === node)
     for (const [, action, resource, host, others = ''] of text.matchAll(failure))
