@@ -37,7 +37,9 @@ export async function recheckFiles(
   files: readonly string[],
   { expected, mixed = false }: RecheckOptions = {},
 ): Promise<string[]> {
-  const judgement = await judge({ files, mixed })
+  const judgement = await judge({ files, mixed }).catch((error: Error) => error)
+  // The other scenarios of the suite still get their results.
+  if (!('judgement' in judgement)) return [`the recheck of ${files[0]} has crashed: ${judgement.stack}`]
   const text = report(judgement).trim()
   if (process.env.MUSTER_VERBOSE) console.error(`${files[0]}: ${text}`)
   if (judgement.judgement === (expected?.verdict ?? 'accepted') && (expected?.cause.test(text) ?? true)) return []
