@@ -9,6 +9,7 @@ import {
   takers,
   whyDeferred,
 } from '../../../src/core/stack.ts'
+import { provideExterns } from '../../../src/spec-loader/externs/machines.ts'
 import { reconfigured } from '../../../src/trace/configure.ts'
 import { digester } from '../../../src/trace/digest.ts'
 import { effectsText } from '../../../src/trace/effects.ts'
@@ -162,6 +163,8 @@ export function beginIncarnation(
     if (disabled) return { ok: false, path: ['input'], why: disabled }
     let result: NodeStep
     early = undefined
+    // The previous event may have been that of a node with another release.
+    for (const one of node.stack.machines) provideExterns(one)
     try {
       result = nodeStep(configured, state, input, { machine, before: checkpoint })
     } catch (error) {

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, assert, describe, expect, test } from 'vitest'
+import { loadDaemonSpecs } from '../../../src/spec-loader/daemons.ts'
 import { earlierSpecs } from '../../../src/spec-loader/earlier.ts'
 import { unpack } from '../../../src/testing/archives.ts'
 import { muster } from '../../../src/testing/muster.ts'
@@ -44,6 +45,10 @@ const runs: Readonly<Record<string, readonly Run[]>> = {
 const data = unpack(...Object.keys(runs).map(release => `releases/${release}`))
 afterAll(data.remove)
 
+const today = await lawsOf((await loadDaemonSpecs()).program)
+const checkToday = () => conform(['traces/resource-moves.accepted.jsonl'], today)
+const before = checkToday()
+
 describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
   const folder = path.join(data.folder, release, 'traces')
   const names = readdirSync(folder).sort()
@@ -77,6 +82,10 @@ describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
       ? JSON.parse((await muster('conform', '--json', ...paths)).stdout)
       : conform(paths, await specsFor(paths[0] as string))
     expect(result).toMatchObject({ ...verdict, events, unverified })
+  })
+
+  test("leave today's machines their own encoding of messages", () => {
+    expect(checkToday()).toEqual({ ...before, judgement: 'accepted' })
   })
 })
 

@@ -13,8 +13,16 @@ const carriers: Readonly<Record<string, readonly [module: string, signal: string
   ControllerWords: ['cluster-nodes', 'Announce'],
 }
 
-/** Provides the extern functions that a machine needs: the codec of its messages, the replicator's CIB deltas, or the digest of a plan. */
+/** By machine, the signals whose types the provided functions use. Those of two releases differ. */
+const providedFor = new Map<string, AnyMachine['hears']>()
+
+/**
+ * Provides the extern functions that a machine needs: the codec of its messages, the replicator's CIB deltas, or the digest of a plan.
+ * They replace those of any other release of that machine. Repeating the call is cheap.
+ */
 export function provideExterns({ name, hears }: Pick<AnyMachine, 'name' | 'hears'>): void {
+  if (providedFor.get(name) === hears) return
+  providedFor.set(name, hears)
   const cluster = hears.find(one => one.name === 'FirstCib')?.fields[0]?.shape
   if (name === 'Replicator' && cluster) provideCibDeltas(cluster)
   if (name === 'Controller') provideShipped({ 'cluster/controller/plan-digests.digestOfPlan': digestOfPlan })
