@@ -5,6 +5,9 @@ import { slowTests } from './src/testing/slow-tests.ts'
 
 const root = import.meta.dirname
 
+// Muster refuses state and keys that a group may write. Many systems give their users the umask 002.
+process.umask(0o022)
+
 /** Tests try what was built, as it ships. Node loads that by itself, and it runs twice as fast as what vitest transforms. */
 const whatWasBuilt = {
   name: 'what-was-built',

@@ -2,6 +2,9 @@ import { Command } from 'commander'
 import { archiveSpecs } from '../src/spec-loader/earlier.ts'
 import { run, suites } from './suites/run.ts'
 
+// Muster refuses state and keys that a group may write. Many systems give their users the umask 002.
+process.umask(0o022)
+
 const command = new Command('conformance')
   .description(`Compares Muster with other programs and with recorded runs. Suites: ${Object.keys(suites).join(', ')}.`)
   .argument('[suites...]', 'suites to run (default: all but guests)')

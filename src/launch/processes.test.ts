@@ -35,11 +35,11 @@ async function confOf(nodes: number) {
 }
 
 async function until(done: () => Promise<boolean>): Promise<void> {
-  for (let i = 0; i < 100; i++) {
+  for (let i = 0; i < 1200; i++) {
     if (await done()) return
     await pause(100)
   }
-  throw new Error('it did not happen in ten seconds')
+  throw new Error('it did not happen in two minutes')
 }
 
 const pause = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))

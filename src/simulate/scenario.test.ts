@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { shipped } from '../runtime/testing/specs.ts'
-import { closure, linkMachines, loadSources, readSources, shippedFolder } from '../spec-loader/load.ts'
+import { closure, linkMachines, loadSources, loadSpecs, readSources, shippedFolder } from '../spec-loader/load.ts'
 import { thorough } from '../testing/random.ts'
 import { runScenario } from './scenario.ts'
 
-const { program, machineOf } = await shipped()
+const { program } = await loadSpecs()
+const machineOf = await linkMachines(program)
 const scenarios = [...program.modules.values()].flatMap(module => module.scenarios)
 
 describe('the scenarios of spec/', () => {

@@ -92,6 +92,7 @@ export const slowTests: readonly string[] = [
   'src/simulate/cluster/steering.test.ts',
   'src/simulate/cluster/storage.test.ts',
   'src/simulate/model/runs.test.ts',
+  'src/simulate/scenario.test.ts',
   'src/simulate/sim.test.ts',
   'src/spec-loader/daemons.test.ts',
   'src/spec-loader/earlier.test.ts',

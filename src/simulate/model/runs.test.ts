@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { close } from '../../explore/model/close.ts'
 import { closedOf } from '../../explore/testing/closed-of.ts'
 import { check } from '../../lang/check.ts'
-import { shipped } from '../../runtime/testing/specs.ts'
-import { modelsOf } from '../../spec-loader/load.ts'
+import { linkMachines, loadSpecs, modelsOf } from '../../spec-loader/load.ts'
 import { thorough } from '../../testing/random.ts'
 import { simulationRun, simulationRuns } from './runs.ts'
 
-const { program, machineOf } = await shipped()
+const { program } = await loadSpecs()
+const machineOf = await linkMachines(program)
 const storm = close(modelsOf(program).get('Storm') as never, program, machineOf)
 
 describe('a simulation run', () => {
