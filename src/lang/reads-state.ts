@@ -13,7 +13,7 @@ export function isStateful(expr: TExpr): boolean {
 
 /** The expressions in an expression, and in the functions that it calls. */
 export function* reached(expr: TExpr): Generator<TExpr> {
-  const bodies = [within(expr)]
+  const bodies: Iterable<TExpr>[] = [within(expr)]
   const called = new Set<TFn>()
   for (const body of bodies)
     for (const one of body) {
