@@ -7,7 +7,7 @@ process.umask(0o022)
 
 const command = new Command('conformance')
   .description(`Compares Muster with other programs and with recorded runs. Suites: ${Object.keys(suites).join(', ')}.`)
-  .argument('[suites...]', 'suites to run (default: all but guests)')
+  .argument('[suites...]', 'suites to run (default: all but the long ones, which run at night)')
   .option('--corpus <dir>', 'outside data to add to conformance/corpus (default: MUSTER_CORPUS, or ../shared/corpus)')
   .option('--daemons', 'only suites that run daemons and mostly wait')
   .option('--no-daemons', 'only the others, which compute')

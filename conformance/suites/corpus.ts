@@ -35,8 +35,9 @@ const mergers: ReadonlyMap<string, (own: string, outside: string) => string> = n
 ])
 
 function mergeVerdicts(own: string, outside: string): string {
-  const rowsOf = (text: string): string[] => text.trimEnd().split('\n')
-  return union(rowsOf(own), rowsOf(outside).slice(1), row => row.split('\t')[0]).join('\n')
+  const rowsOf = (text: string): string[] => text.trim().split(/\r?\n/)
+  // The headers have the same first word, so only one remains.
+  return union(rowsOf(own), rowsOf(outside), row => row.split('\t')[0]).join('\n')
 }
 
 function mergeCases(own: string, outside: string): string {

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { runInChild } from './child-process.ts'
 import { corosyncConf } from './conf/suite.ts'
 import { type Options, run, suites } from './run.ts'
@@ -127,6 +127,16 @@ describe('the conformance suites', () => {
   it('fail in CI without their peer, even if there is no outside data', async () => {
     vi.spyOn(suites, 'cib-schema').mockResolvedValueOnce(skipped('cib-schema', 'cibadmin is not installed'))
     expect((await suite(['cib-schema'], { corpus: '', maySkip: [] })).exit).toBe(1)
+  })
+
+  it('fail on empty outside data, and name a missing file even in the first row of a list', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'muster-corpus-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    for (const name of ['booth-conf', 'cibs-as-published']) mkdirSync(path.join(folder, name))
+    writeFileSync(path.join(folder, 'booth-conf', 'verdicts.tsv'), 'absent.conf\trefused\r\n')
+    const { exit, text } = await suite(['booth-conf', 'cib-texts'], { corpus: folder })
+    expect(exit).toBe(1)
+    expect(text()).toMatch(/lacks booth-conf\/absent\.conf.*differs cib-texts.*no scenario/s)
   })
 
   it('refuse suites and folders that do not exist', async () => {

@@ -269,11 +269,16 @@ async function runSuite(suite: string, options: SuiteOptions, outside: string | 
   const needed = missing.find(one => one.isNeeded)
   if (needed) return skipped(suite, `${needed.name}: ${needed.reason}`)
   const result = await (suites[suite] as (typeof suites)[string])(options).catch(error => refusal(suite, error))
+  if (result.played === 0 && result.skipped === undefined && result.failures.length === 0)
+    return cannotRun(suite, 'it has found no scenario')
   return { ...result, leftOut: [...result.leftOut, ...missing.map(({ name, reason }) => ({ name, reason }))] }
 }
 
 function refusal(suite: string, error: unknown): SuiteResult {
   if (error instanceof UnknownScenario) return cannotRun(suite, error.message)
+  const { code, path: file } = error as NodeJS.ErrnoException
+  const inCorpus = code === 'ENOENT' && /\/muster-data-\w+\/(.*)/.exec(file ?? '')?.[1]
+  if (inCorpus) return cannotRun(suite, `the data lacks ${inCorpus}: see conformance/corpus/README.md`)
   throw error
 }
 
