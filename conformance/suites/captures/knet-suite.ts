@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Datagram } from '../../../src/formats/pcap.ts'
-import { loadSpecs } from '../../../src/spec-loader/load.ts'
+import { programWith } from '../../../src/testing/shipped.ts'
 import { type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
 import { checkCaptureFile, readRing } from '../../checker/captures/judge-file.ts'
 import type { KnetTimeline } from '../../checker/captures/knet/timeline.ts'
@@ -36,8 +36,7 @@ const tolerance = 1.5e6
 export async function knetCaptures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'knet-captures'
   const folder = path.join(corpus, 'knet')
-  const { program } = await loadSpecs()
-  const laws = program && (await wireLawsOf(program))
+  const laws = await wireLawsOf(await programWith('WireLaws', 'Evs'))
   if (!laws) throw new TypeError('the shipped specs have no laws of the wire')
   const runs = captureFiles(folder).map(name => runOf(folder, name))
   const sources = runs.map(run => ({ name: run.name, datagrams: () => messagesOf(run) }))

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type Random, random } from '../../../src/core/random.ts'
 import { type CaptureFault, type Datagram, readCapture } from '../../../src/formats/pcap.ts'
-import { loadSpecs } from '../../../src/spec-loader/load.ts'
+import { programWith } from '../../../src/testing/shipped.ts'
 import { type CaptureJudgement, checkCapture, type WireLaws, wireLawsOf } from '../../checker/captures/judge.ts'
 import { checkCaptureFile } from '../../checker/captures/judge-file.ts'
 import { type SuiteOptions, type SuiteResult, skipped } from '../suite.ts'
@@ -45,8 +45,7 @@ const maxAttempts = 50
  */
 export async function captures({ corpus }: SuiteOptions): Promise<SuiteResult> {
   const suite = 'captures'
-  const { program } = await loadSpecs()
-  const laws = program && (await wireLawsOf(program))
+  const laws = await wireLawsOf(await programWith('WireLaws', 'Evs'))
   if (!laws) throw new TypeError('the shipped specs have no laws of the wire')
   const judged = captureFiles(corpus)
     .filter(name => !name.startsWith(`knet${path.sep}`))
