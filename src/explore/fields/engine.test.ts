@@ -67,6 +67,8 @@ const models = fc
     initially: fc.constantFrom('', '', 'initially Do0(i in 0 .. 1, j in 0 .. 1) at 1'),
     deadlock: fc.constantFrom('', '', 'no deadlock', 'no deadlock unless 1.n == 1'),
   })
+  // The language refuses a `oneOf` in a handler that runs initially.
+  .filter(({ handlers, initially }) => !initially || !handlers[0]?.join().includes('oneOf'))
   .map(
     ({ handlers, properties, initially, deadlock }) => `
     type Note = { a: int, b: int }
