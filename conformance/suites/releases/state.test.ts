@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, assert, describe, expect, onTestFinished, test } from 'vitest'
 import type { Configuration } from '../../../gen/cluster/messages.ts'
@@ -20,9 +20,10 @@ import { generatedMachines, linkMachines, loadSpecs } from '../../../src/spec-lo
 import { controllerStack, corosyncStack, remoteStack, satelliteStack } from '../../../src/spec-loader/stacks.ts'
 import { unpack } from '../../../src/testing/archives.ts'
 import { encodeKept } from '../../../src/trace/events.ts'
+import { parseRecheck, verdictFile } from '../../../src/trace/rechecks.ts'
 
 // conformance/corpus/README.md describes what had happened in each of these clusters.
-const data = unpack('releases/93b963f', 'releases/ffd3991', 'releases/dc21f0e0', 'releases/f28fc319')
+const data = unpack('releases/93b963f', 'releases/ffd3991', 'releases/dc21f0e0', 'releases/f28fc319', 'releases/0.5.0')
 afterAll(data.remove)
 const at = (...names: readonly string[]): string => path.join(data.folder, ...names)
 
@@ -145,6 +146,37 @@ describe('the state folders of f28fc319', () => {
   test("give a user's machine its durable fields, by their serialised names", async () => {
     expect(durable('f28fc319/project/state', await userStack('f28fc319', 'Mutex'))).toEqual({
       Mutex: { top: 'High', tally: [['High', 1]] },
+    })
+  })
+})
+
+describe('the state folders of 0.5.0', () => {
+  test.each([
+    { id: 1, epochs: [5, 4, 3, 2, 1], rack: '9' },
+    { id: 2, epochs: [4, 3, 2, 1], rack: undefined },
+  ])('give node $id the CIB, its history and the active resource', async ({ id, epochs, rack }) => {
+    const folder = `0.5.0/cluster/node-${id}`
+    const configuration = configurationIn(folder, await controllerStack(false))
+    const cib = cibOf(configuration)
+    expect(configuration.edits.history.items.map(one => one.epoch)).toEqual(epochs)
+    expect([cib, cibOf(configuration, 1)].map(resourcesIn)).toEqual([['power', 'web'], ['power']])
+    expect([valuesOf(cib, '1').rack, valuesOf(cib, '2').rack]).toEqual(['7', rack])
+    expect(attributesOf(cib, 'rsc_location')).toMatchObject([{ rsc: 'web', node: 'beta' }])
+    expect(activeIn(folder)).toEqual(['web'])
+  })
+
+  test.each([1, 2, 3])('give member %i the owned and the revoked ticket', async id => {
+    expect(await ask(await startedMember('0.5.0/cluster', id), { do: 'ticket-list' })).toMatchObject([
+      { ticket: 'shop', leader: '127.77.10.11' },
+      { ticket: 'spare', leader: null, revoked: true },
+    ])
+  })
+
+  test('give the verdict of the recheck, and how far it reaches', () => {
+    expect(parseRecheck(readFileSync(verdictFile(at('0.5.0/cluster/node-1'), 'node'), 'utf8'))).toMatchObject({
+      latest: 'accepted',
+      until: Date.parse('2027-01-01T12:25:25.540Z'),
+      cursor: { bytes: 39_951 },
     })
   })
 })

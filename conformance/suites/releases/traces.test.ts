@@ -40,6 +40,11 @@ const runs: Readonly<Record<string, readonly Run[]>> = {
     { name: 'a ticket that is granted and revoked', files: /spare$/, events: 103 },
     { name: 'a ticket that is written to a node', files: /shop$/, events: 312 },
   ],
+  '0.5.0': [
+    { name: 'a failover', files: /^node-/, events: 2057, byCommand: true },
+    { name: 'a ticket that is granted and revoked', files: /spare$/, events: 63, byCommand: true },
+    { name: 'a ticket that is written to a node', files: /shop$/, events: 174, byCommand: true },
+  ],
 }
 
 const data = unpack(...Object.keys(runs).map(release => `releases/${release}`))
@@ -87,6 +92,19 @@ describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
   test("leave today's machines their own encoding of messages", () => {
     expect(checkToday()).toEqual({ ...before, judgement: 'accepted' })
   })
+})
+
+test.each([
+  { what: 'the stores of the nodes', names: ['cluster/node-1', 'cluster/node-2'], events: 2054 },
+  { what: 'the stores of the ticket members', names: [1, 2, 3].map(id => `cluster/booth-${id}`), events: 172 },
+  { what: 'a report', names: ['report.tar.gz'], events: 2042 },
+])('the recordings of 0.5.0 are accepted from $what', async ({ names, events }) => {
+  const { status, stdout } = await muster(
+    'conform',
+    '--json',
+    ...names.map(one => path.join(data.folder, '0.5.0', one)),
+  )
+  expect([status, JSON.parse(stdout)]).toMatchObject([0, { judgement: 'accepted', events }])
 })
 
 test("the trace of a user's spec from ffd3991 is accepted", async () => {
