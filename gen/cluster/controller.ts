@@ -4139,7 +4139,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '19ec072af26e69ec544070c96262d0e408ac102d3ef1622c62b891d4ffc82b52',
+  hash: 'd56fb74cf033133f83a774a2ae648dc8a0c83bb1c3f9605ebe70b6843f19f577',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -813,7 +813,7 @@ export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedles
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '6fc149f0ceb4b921e317656f55b4cebce7c6c1e7888ecdf2f3c365f1a5851ca7',
+  hash: '193237794daa7de8bb5d7665c67d22decc9e14b62c2a976559330c5fc07865d6',
   config: settings.fields,
   phases: [],
   state: rules.state,

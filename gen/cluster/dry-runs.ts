@@ -218,7 +218,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '5e3658d8d2669194657ff21327c533e0339907ec23d7896c5983a9773e67ffb4',
+  hash: '0db96327e3c98febc78c46912391249de145db2162714c28499b9a7847215892',
   config: settings.fields,
   phases: [],
   state: rules.state,

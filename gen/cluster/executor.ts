@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'ee77ded0cabe1f97546264a74a439baf8e91af1f97922d19527bfde3f1f009ec',
+  hash: 'da3ee32bb76556c1b4b97c4f9d30ae6cda4fbc5e81ce772f24db2037a496579d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -237,7 +237,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
   const assumed = assumingPromoted(cib)
   const transition = scheduleWithoutDeadlock(input2.urgent ? assumingActive(assumed) : assumed)
   const work = transition.work
-  const graph = afterProbes(canonicalSteps(transition), cib)
+  const graph = afterProbes(canonicalSteps(transition), cib, input2.protocol)
   let plan: TransitionPlan = TransitionPlan$({
     steps: emptyMap<number, Step>(),
     replans: List.of<Replan>(),
@@ -373,9 +373,9 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
  * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
  * (spec/cluster/planner.mu:185)
  */
-export function afterProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
+export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: number): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
-  steps2 = afterOpposites(promotingAfterProbes(steps2), cib)
+  steps2 = afterOpposites(promotingAfterProbes(steps2), cib, protocol >= gateProtocol)
   return steps2
 }
 
@@ -448,7 +448,7 @@ export function secureMigrations(
   if (size(doubted) !== 0 && (!awaitsProbes || protocol >= gateProtocol && activates)) {
     steps2 = withReprobes(steps2, work, doubted)
     if (protocol >= gateProtocol) {
-      steps2 = afterProbes(steps2, work.cib)
+      steps2 = afterProbes(steps2, work.cib, protocol)
     }
   }
   steps2 = withTargetsStoppedLast(steps2, work, doubted)

@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'c69a4f0e6033ae0b334d75a8d00d806f4d858b868cc1c1550e5d8a5455b4a871',
+  hash: 'c5ed11ecec9a85e5145b8af1ce715dd7e25a11f35ba4e7de59132cb136d3f552',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '0c3002fd320ae7fef5e6031b9da42f6c5a16c16a97b967db871c2d4b1945536f',
+  hash: 'd330bdf15352a7c1a9d5464f0fbee2e608ec26f468b7d94e6f779ee61778c691',
   config: settings.fields,
   phases: [],
   state: rules.state,

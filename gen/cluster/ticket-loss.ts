@@ -39,7 +39,7 @@ import { optionsOf } from '../policy/unpack/options.ts'
 const file = 'spec/cluster/ticket-loss.mu'
 const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/ticket-loss.mu:216 */
+/** spec/cluster/ticket-loss.mu:224 */
 export type RoleStep = Rec & {
   readonly host: number
   readonly name: string
@@ -348,29 +348,41 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
 /**
  * Orders starts and promotions after the probes of resources with the opposite constraint: one needs the ticket, and the other its
  * absence (see `policy/constraints/unowned`). A probe may find such a resource active on a node whose daemon has restarted.
- * (spec/cluster/ticket-loss.mu:173)
+ *
+ * In a `gated` ring, a migration waits for those probes too, and for the opposite's stops. So does any activation whose opposite is a
+ * promoted role. The scheduler sees no conflict with an unpromoted instance, but its pending stop hides its role from `cluster/gate`.
+ * (spec/cluster/ticket-loss.mu:176)
  */
-export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
+export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib, gated: boolean): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
+  const tasks = gated ? setOf<string>(['start', 'promote', 'migrate_to']) : setOf<string>(['start', 'promote'])
   for (const o of oppositesIn(cib).items) {
     const others = dependents(cib, o.other)
     const probes = setOf<number>(
       pairs(given2).filter(([id, s]) => has(others, probedResource(s) ?? '')).map(([id, s]) => id),
     )
+    const stops = setOf<number>(
+      pairs(given2).filter(([id2, s2]) => gated && taskOf(s2) === 'stop' && has(others, roleStepOf(s2).name)).map(
+        ([id2, s2]) => id2
+      ),
+    )
     const waiters = dependents(cib, o.waiter)
-    for (const [id2, s2] of pairs(given2)) {
-      const it = s2.deed
+    for (const [id3, s3] of pairs(given2)) {
+      const it = s3.deed
       matched: {
         if (it.kind === 'Runs') {
           const { job } = it
-          if (has(waiters, job.name) && among<string>(job.task, 'start', 'promote')) {
+          if (has(waiters, job.name) && has(tasks, job.task)) {
+            const isConstrained = o.waiter.role !== promoted || job.task === 'promote'
+            const awaitsStops = isConstrained && (o.other.role === promoted || job.task === 'migrate_to')
+            const earlier = awaitsStops ? union(probes, stops) : probes
             steps = put(
               steps,
-              id2,
-              alter(valueAt(steps, id2, '181:9'), {
+              id3,
+              alter(valueAt(steps, id3, '189:9'), {
                 after: union(
-                  valueAt(steps, id2, '181:28').after,
-                  without(probes, withSuccessors(steps, setOf<number>([id2]))),
+                  valueAt(steps, id3, '189:28').after,
+                  without(earlier, withSuccessors(steps, setOf<number>([id3]))),
                 ),
               }),
             )
@@ -388,7 +400,7 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib): Sorte
 
 /**
  * Removes the starts and promotions of resources whose opposite may be active. The scheduler holds back only an inactive resource, and
- * would recover one whose probe has failed. (spec/cluster/ticket-loss.mu:190)
+ * would recover one whose probe has failed. (spec/cluster/ticket-loss.mu:198)
  */
 export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   let held: SortedSet<number> = emptySet<number>()
@@ -407,13 +419,13 @@ export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: Work_
 
 /**
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
- * that one. (spec/cluster/ticket-loss.mu:202)
+ * that one. (spec/cluster/ticket-loss.mu:210)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && endsAnyRole(steps)
 }
 
-/** The same for the fencing of a node, which implies the stops there. (spec/cluster/ticket-loss.mu:205) */
+/** The same for the fencing of a node, which implies the stops there. (spec/cluster/ticket-loss.mu:213) */
 export function handsOverByFencing(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 &&
     steps.values.some(s => s.deed.kind === 'Fences' && !given(s.deed, it => it.kind === 'Fences' && it.action === 'on'))
@@ -423,17 +435,17 @@ export function handsOverByFencing(work: Work_, steps: SortedMap<number, Step>):
  * Whether a resource is stopped or demoted, and does not regain that role on the same node. A restart must not count: the scheduler
  * can plan the same one in every transition, as Pacemaker's does behind a clone with an instance that cannot start. Waiting for a graph
  * without it would then restart that resource for ever. `RevokeBesideRestart` (cluster/models/settling) checks that.
- * (spec/cluster/ticket-loss.mu:211)
+ * (spec/cluster/ticket-loss.mu:219)
  */
 export function endsAnyRole(steps: SortedMap<number, Step>): boolean {
   const operations = setOf<RoleStep>(steps.values.map(s => roleStepOf(s)))
   const reverse2 = mapOf<string, string>([['stop', 'start'], ['demote', 'promote']])
   return operations.items.some(
-    o => has(keysOf(reverse2), o.task) && !has(operations, alter(o, { task: valueAt(reverse2, o.task, '214:77') }))
+    o => has(keysOf(reverse2), o.task) && !has(operations, alter(o, { task: valueAt(reverse2, o.task, '222:77') }))
   )
 }
 
-/** spec/cluster/ticket-loss.mu:217 */
+/** spec/cluster/ticket-loss.mu:225 */
 export function roleStepOf(step: Step): RoleStep {
   const it = step.deed
   if (it.kind === 'Runs') {

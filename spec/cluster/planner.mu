@@ -90,7 +90,7 @@ fn planTransition(input: PlanInput): TransitionPlan {
   let assumed = assumingPromoted(cib)
   let transition = scheduleWithoutDeadlock(if input.urgent then assumingActive(assumed) else assumed)
   let work = transition.work
-  let graph = afterProbes(canonicalSteps(transition), cib)
+  let graph = afterProbes(canonicalSteps(transition), cib, input.protocol)
   var plan = TransitionPlan(
     steps: {},
     replans: [],
@@ -182,8 +182,8 @@ fn clearingsDue(graph: map<int, Step>, input: PlanInput, work: SchedulerState): 
 }
 
 /// A probe may find a promoted instance, or a resource with the opposite ticket constraint.
-fn afterProbes(inout steps: map<int, Step>, cib: Cib) {
-  steps := afterOpposites(promotingAfterProbes(steps), cib)
+fn afterProbes(inout steps: map<int, Step>, cib: Cib, protocol: int) {
+  steps := afterOpposites(promotingAfterProbes(steps), cib, protocol >= gateProtocol)
 }
 
 /// Removes the steps that have to wait for an event, and the orderings that would never be met.
@@ -233,7 +233,7 @@ fn secureMigrations(
   let activates = exists _, s in steps: taskOf(s) in { "start", "promote", "migrate_to", "migrate_from" }
   if doubted != {} and (not awaitsProbes or protocol >= gateProtocol and activates) {
     steps := withReprobes(steps, work, doubted)
-    if protocol >= gateProtocol { afterProbes(steps, work.cib) }
+    if protocol >= gateProtocol { afterProbes(steps, work.cib, protocol) }
   }
   // It may still arrive until its source has been fenced.
   steps := withTargetsStoppedLast(steps, work, doubted)

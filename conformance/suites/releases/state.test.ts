@@ -175,8 +175,8 @@ describe('the state folders of 0.5.0', () => {
   test('give the verdict of the recheck, and how far it reaches', () => {
     expect(parseRecheck(readFileSync(verdictFile(at('0.5.0/cluster/node-1'), 'node'), 'utf8'))).toMatchObject({
       latest: 'accepted',
-      until: Date.parse('2027-01-01T12:25:25.540Z'),
-      cursor: { bytes: 39_951 },
+      until: 1_798_810_697_995.8,
+      cursor: { bytes: 41_188 },
     })
   })
 })

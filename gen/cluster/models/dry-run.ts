@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '3569a5cc422bc5692c0b8f2cb44b46278bddc76b913a103b1ee584bb8bfd9f1b',
+  hash: 'da813ea3b14a4fdd9f15dc6d48c3e8475fd3c21499afd17baadb1e199ebe1108',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '32b8112f917b227337c1f0c9eaf8682c07f1e0108d4fbaa72e0fbdb80d665fda',
+  hash: '2aa0be77e0bb0c546fa39fc7ba2f36eabf96ccec89c28bbb67ee59da01c4977f',
   config: settings.fields,
   phases: [],
   state: rules.state,

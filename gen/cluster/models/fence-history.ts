@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '53fb272bc34653f40b9ae61230e9d03eab1893fb553e5371f9c747e41f0f12e2',
+  hash: 'cae3469f26877f80f0dee4db716d0c5df6917b31fecea3173cc82ebe812fcd47',
   config: settings.fields,
   phases: [],
   state: rules.state,

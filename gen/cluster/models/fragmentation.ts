@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '2b9194451a66fd6b96e5cd17f227eaa2e4452326ac0a890d43902f7c7c8db8f5',
+  hash: '5c1bb9b4b14cddafe21c8779e20d4f7e87378e9ba1b62fa2c8dbd2491f6ae2aa',
   config: settings.fields,
   phases: [],
   state: rules.state,

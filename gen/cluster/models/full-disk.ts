@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'e29ce8bf35e78ca2c027f84423c380790679fe42c433fb635d4dd8649590f7e9',
+  hash: 'd5bd2267d49c9efa086603bd8941315d4abb7b5f79a2a4868e1162e3e469553c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -554,7 +554,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '3cecbc557c093ff82d43cbf083a2e5a97b3412b40fe7b0c9e5fedc5a46e1638d',
+  hash: 'ba14c14119af14095fbf9fc4acbbeb7fac1c32faf83a484399e4f6681b8523ae',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'cb52e1ad405cb551cb44e44f4044f407cac07b1cbfc30696b98996f6716ce77b',
+  hash: 'cd159ab1e216e8a7523e6062b63ac72de1781bdfc669eb63f68e7245792128b9',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'c735f799957b50637a84626e4a57e73f776217b238986b3765182e4d7494ed94',
+  hash: '64caf9a68eeb7b3b201f136fd641fb1e76fcf317d9e840b6991468d58758e8c8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -391,7 +391,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '135b33b45f02a82ee1a033fa57154138c405f4a8425e9b77c0147d62cebb62b3',
+  hash: '29107bfac54ab0b05358347d9b8a4b2e302c48d143ae8c0e3360af3687481270',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -145,7 +145,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '991265cd4be99a0da8c18a125f4cfb12eba2828d925ceb44ff6192888972f333',
+  hash: '00d6af1fbea53c1c3086b8f2f5046eb369621a6c037bb50c248e984a6ee6eae1',
   config: settings.fields,
   phases: [],
   state: rules.state,

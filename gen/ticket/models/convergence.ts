@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'bab70703ccef4da932f470c1b956c5e76a46133416e23aa02a664f1e1a7b71af',
+  hash: 'bbe99690453c24fa42843e3712f343a170edc351a623224f6a696418f8c3490e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'c4a26bd0128fbf263fe8e87293c398e2a0ec5e051f3688e95665a0f340f1bafb',
+  hash: '8d7bd733913839f8a05e96c71229013e810b6ba043858804e35678122cad4937',
   config: settings.fields,
   phases: [],
   state: rules.state,

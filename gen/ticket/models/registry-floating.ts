@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '4125168da30c48d79c6837725fd170cde174c776c714574211174a71db01af0a',
+  hash: '2301818391472c37641032e72887fea5b2884b87323c2091018f5f416def0b7e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -33,7 +33,7 @@ mutant FailedMigrationExpiresLate of Controller on Pairwise27 {
 
 /// A resource starts while its opposite is being probed again.
 mutant OppositeIgnoresReprobes of Controller on Pairwise6 {
-  change `{ afterProbes(steps, work.cib) }` to `{}`
+  change `{ afterProbes(steps, work.cib, protocol) }` to `{}`
   caught by nothingRefused
 }
 

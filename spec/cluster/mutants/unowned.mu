@@ -1,11 +1,12 @@
 /// Faults in the dependence on not owning a ticket.
 
 use cluster/controller: Controller
+use cluster/models/opposite-role: OppositeRole, OppositeRoleMigrates
 use cluster/models/unowned: NotOwning
 
 /// A restarted daemon starts the replica before it has found the service active.
 mutant ReplicaBeforeProbe of Controller on NotOwning {
-  change `afterOpposites(promotingAfterProbes(steps), cib)` to `steps`
+  change `afterOpposites(promotingAfterProbes(steps), cib, protocol >= gateProtocol)` to `steps`
   caught by nothingRefused
 }
 
@@ -13,4 +14,16 @@ mutant ReplicaBeforeProbe of Controller on NotOwning {
 mutant HandoverStalls of Controller on NotOwning {
   change `handsOver(work, steps)` to `false`
   caught by followsTicket
+}
+
+/// The replica starts while an unpromoted instance is stopping.
+mutant ReplicaBesideStop of Controller on OppositeRole {
+  change `then probes + stops` to `then probes`
+  caught by nothingRefused
+}
+
+/// The replica migrates at that time.
+mutant MigrationBesideStop of Controller on OppositeRoleMigrates {
+  change `let tasks = if gated` to `let tasks = if false`
+  caught by nothingRefused
 }

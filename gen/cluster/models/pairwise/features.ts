@@ -1,6 +1,6 @@
 // Written by `npm run gen` from spec/cluster/models/pairwise/features.mu. Do not edit.
 
-import { alter, among, append, concat, emptyMap, indices, size } from '../../../../src/core/ops.ts'
+import { alter, among, append, concat, emptyMap, get, indices, size } from '../../../../src/core/ops.ts'
 import { partialOps } from '../../../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../../../src/core/shape.ts'
 import { List, type Rec, maker, mapOf, setOf } from '../../../../src/core/value.ts'
@@ -27,9 +27,10 @@ const { int, itemAt, replaceAt } = partialOps(file)
  * - `promotion`: none, or by `score` or by `location`. With it or with `notification`, the resource `web` is cloned.
  * - `group`: `web` is followed by `address`.
  * - `ticket`: none, a loss policy, or `opposite`, which adds the resource `replica` for a site without the ticket.
+ * With `opposite role`, only the promoted role needs the ticket, and `Relocate` moves `replica` before the grant.
  * - `change`: none, or a parameter that needs a `restart` or a `reload`.
  * - `failing`: the operation of `web` that fails its first two times, on node 1 or `everywhere`, with `onFail`.
- * - `slowNode`: the node whose agents end last. (spec/cluster/models/pairwise/features.mu:15)
+ * - `slowNode`: the node whose agents end last. (spec/cluster/models/pairwise/features.mu:16)
  */
 export type Features = Rec & {
   readonly promotion: string
@@ -49,7 +50,7 @@ export type Features = Rec & {
 
 /**
  * `Relocate` is one edit that prefers node 2, and changes the parameter. `Perish`: `web` dies. `PassTime`: all failures so far expire.
- * (spec/cluster/models/pairwise/features.mu:32)
+ * (spec/cluster/models/pairwise/features.mu:33)
  */
 export type Errand = 'Refresh' | 'GrantTicket' | 'Perish' | 'PassTime' | 'Relocate' | 'RevokeTicket'
 
@@ -94,8 +95,11 @@ const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Needs$ = maker<Constraint>('kind', '_1')
 const Unowned$ = maker<Constraint>('kind', '_1')
 
-/** spec/cluster/models/pairwise/features.mu:34 */
+/** spec/cluster/models/pairwise/features.mu:35 */
 export function errandsFor(f: Features): List<Errand> {
+  if (f.ticket === 'opposite role') {
+    return List.of<Errand>('Relocate', 'GrantTicket', 'RevokeTicket')
+  }
   const all = List.of<Errand>('Refresh', 'GrantTicket', 'Perish', 'Relocate', 'PassTime', 'RevokeTicket')
   return new List<Errand>(
     all.items.filter(
@@ -108,27 +112,32 @@ export function errandsFor(f: Features): List<Errand> {
   )
 }
 
-/** spec/cluster/models/pairwise/features.mu:49 */
+/** spec/cluster/models/pairwise/features.mu:51 */
 export function isCloned(f: Features): boolean {
   return f.promotion !== 'none' || f.notification
 }
 
-/** The role that depends on the ticket. (spec/cluster/models/pairwise/features.mu:51) */
-export function ticketRole(f: Features): number {
-  return f.promotion !== 'none' && among<string>(f.ticket, 'demote', 'fence') ? promoted : 0
+/** spec/cluster/models/pairwise/features.mu:52 */
+export function hasReplica(f: Features): boolean {
+  return among<string>(f.ticket, 'opposite', 'opposite role')
 }
 
-/** An instance can migrate only if its clone leaves a node free. (spec/cluster/models/pairwise/features.mu:53) */
+/** The role that depends on the ticket. (spec/cluster/models/pairwise/features.mu:54) */
+export function ticketRole(f: Features): number {
+  return f.promotion !== 'none' && among<string>(f.ticket, 'demote', 'fence', 'opposite role') ? promoted : 0
+}
+
+/** An instance can migrate only if its clone leaves a node free. (spec/cluster/models/pairwise/features.mu:57) */
 export function instancesOf(f: Features): number {
   return isCloned(f) && !f.migration ? 2 : 1
 }
 
-/** spec/cluster/models/pairwise/features.mu:55 */
+/** spec/cluster/models/pairwise/features.mu:59 */
 export function numeric(n: number): Value {
   return alter(value('', null, n), { score: n, number: n })
 }
 
-/** spec/cluster/models/pairwise/features.mu:57 */
+/** spec/cluster/models/pairwise/features.mu:61 */
 export function operationsOf(f: Features): List<Operation> {
   const values = f.onFail === 'default'
     ? emptyMap<string, Value>()
@@ -145,33 +154,33 @@ export function operationsOf(f: Features): List<Operation> {
   }
   return new List<Operation>(
     (f.promotion === 'none' ? List.of<number>(0) : List.of<number>(unpromoted, promoted)).items.map(
-      role => alter(one, { interval: int(1000 * int(1 + role, '68:35'), '68:26'), role })
+      role => alter(one, { interval: int(1000 * int(1 + role, '72:35'), '72:26'), role })
     ),
   )
 }
 
-/** Puts resources into a new group or clone, which comes first. (spec/cluster/models/pairwise/features.mu:74) */
+/** Puts resources into a new group or clone, which comes first. (spec/cluster/models/pairwise/features.mu:78) */
 export function wrapped(inner: List<ResourceEntry>, parent: ResourceEntry): List<ResourceEntry> {
   return concat(
     List.of<ResourceEntry>(
       alter(parent, {
         members: new List<number>(
-          indices(inner).items.filter(e => itemAt(inner, e, '75:64').parent === null).map(e => int(e + 1, '75:28')),
+          indices(inner).items.filter(e => itemAt(inner, e, '79:64').parent === null).map(e => int(e + 1, '79:28')),
         ),
       }),
     ),
     new List<ResourceEntry>(
       inner.items.map(
         r => alter(r, {
-          parent: int((r.parent ?? -1) + 1, '76:30'),
-          members: new List<number>(r.members.items.map(m => int(m + 1, '76:63'))),
+          parent: int((r.parent ?? -1) + 1, '80:30'),
+          members: new List<number>(r.members.items.map(m => int(m + 1, '80:63'))),
         })
       ),
     ),
   )
 }
 
-/** spec/cluster/models/pairwise/features.mu:78 */
+/** spec/cluster/models/pairwise/features.mu:82 */
 export function resourcesWith(f: Features, plain: ResourceEntry): List<ResourceEntry> {
   const meta = concat(
     set(mapOf<string, Value>([['allow-migrate', booleanValue(f.migration)]])),
@@ -191,18 +200,20 @@ export function resourcesWith(f: Features, plain: ResourceEntry): List<ResourceE
   if (isCloned(f)) {
     all = wrapped(all, alter(plain, { name: 'webs', sort: 'Clone', meta: set(options) }))
   }
-  return f.ticket === 'opposite' ? append(all, alter(plain, { name: 'replica' })) : all
+  return hasReplica(f)
+    ? append(all, alter(plain, { name: 'replica', meta: f.ticket === 'opposite' ? plain.meta : meta }))
+    : all
 }
 
-/** The cluster before and after `Relocate`. (spec/cluster/models/pairwise/features.mu:98) */
+/** The cluster before and after `Relocate`. (spec/cluster/models/pairwise/features.mu:105) */
 export function clusterWith(f: Features, relocated: boolean): Cluster {
   const best: number = relocated ? 1 : 0
   let cluster: Cluster = withQuorumPolicy(sized(2), f.quorumPolicy)
   cluster = alter(cluster, {
-    cib: alter(cluster.cib, { resources: resourcesWith(f, itemAt(cluster.cib.resources, 0, '101:45')) }),
+    cib: alter(cluster.cib, { resources: resourcesWith(f, itemAt(cluster.cib.resources, 0, '108:45')) }),
   })
-  cluster = preferring(cluster, 0, itemAt(cluster.cib.nodes, best, '102:26').name)
-  const it = itemAt(cluster.cib.constraints, 0, '103:6')
+  cluster = preferring(cluster, 0, itemAt(cluster.cib.nodes, best, '109:26').name)
+  const it = itemAt(cluster.cib.constraints, 0, '110:6')
   matched: {
     if (it.kind === 'Places') {
       const { _1: l } = it
@@ -229,14 +240,14 @@ export function clusterWith(f: Features, relocated: boolean): Cluster {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '109:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '116:5'), {
             promotions: new List<Promotion>(
               List.of<string>('web', 'address').items.map(
                 name2 => Promotion$({ name: name2, number: null, score: h === best ? 500 : 5 })
               ),
             ),
           }),
-          '109:5',
+          '116:5',
         ),
       }),
     })
@@ -245,22 +256,25 @@ export function clusterWith(f: Features, relocated: boolean): Cluster {
     ticket: 'shop',
     resource: 0,
     role: ticketRole(f),
-    loss: f.ticket === 'opposite' ? 'stop' : f.ticket,
+    loss: get(mapOf<string, string>([['opposite', 'stop'], ['opposite role', 'demote']]), f.ticket) ?? f.ticket,
   })
   if (f.ticket !== 'none') {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, { constraints: append(cluster.cib.constraints, Needs$({ kind: 'Needs', _1: ticket })) }),
     })
   }
-  if (f.ticket === 'opposite') {
+  if (hasReplica(f)) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         constraints: append(
           cluster.cib.constraints,
-          Unowned$({ kind: 'Unowned', _1: alter(ticket, { resource: size(cluster.cib.resources) - 1 }) }),
+          Unowned$({ kind: 'Unowned', _1: alter(ticket, { resource: size(cluster.cib.resources) - 1, role: 0 }) }),
         ),
       }),
     })
+  }
+  if (f.ticket === 'opposite role') {
+    cluster = preferring(cluster, size(cluster.cib.resources) - 1, itemAt(cluster.cib.nodes, best, '137:58').name)
   }
   if (f.unfencing) {
     cluster = requiringUnfencing(cluster)

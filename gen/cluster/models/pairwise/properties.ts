@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '9a1df09a6a01c0dafe723f450a10d17a233e339ac43a362053250b104c2d8708',
+  hash: '3239c61f7a9d57cf6c22477e2e21c50c94c28443655a5aaf38a4b477e9dace24',
   config: settings.fields,
   phases: [],
   state: rules.state,

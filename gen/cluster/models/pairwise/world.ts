@@ -104,6 +104,7 @@ import {
   clusterWith,
   errandsFor,
   instancesOf,
+  ticketRole,
 } from '../../../cluster/models/pairwise/features.ts'
 import { labelIn, probe } from '../../../cluster/models/world.ts'
 import { type Ending, type Instance, type Job, JobShape, isProbe } from '../../../cluster/outcomes.ts'
@@ -836,10 +837,12 @@ function isActiveOnce(x: DirectorReading): boolean {
 }
 
 /** spec/cluster/models/pairwise/world.mu:294 */
-function areOppositesApart({ state }: DirectorReading): boolean {
+function areOppositesApart(x: DirectorReading): boolean {
+  const { config, state } = x
   return !keysOf(state.machines).items.some(
     a => keysOf(state.machines).items.some(
-      b => has(valueAt(state.machines, a, '294:70'), 'web') && has(valueAt(state.machines, b, '294:99'), 'replica')
+      b => roleOn(x, a, 'web') >= Math.max(started, ticketRole(config.features)) &&
+        has(valueAt(state.machines, b, '296:86'), 'replica')
     )
   )
 }
@@ -946,7 +949,7 @@ export const Director: Machine<DirectorConfig, DirectorState, {
   kind: 'machine',
   name: 'Director',
   module: 'cluster/models/pairwise/world',
-  hash: 'ad1c2efcd3be91ae9b396438954a42b09ec9ed2f7a14f6ea21625c735fa2ba48',
+  hash: '6be1785384531a5a2e5bd8519fc63af4dbf4d831d1839dccd44f6818d041652a',
   config: settingsOfDirector.fields,
   phases: [],
   state: rulesOfDirector.state,
@@ -1038,14 +1041,14 @@ function reactOfDirectedHost(name: string): Reaction<DirectedHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:312 */
+/** spec/cluster/models/pairwise/world.mu:314 */
 function onStartOfDirectedHost(x: DirectedHostWork): void {
   x.send(AwaitsBoot$({ kind: 'AwaitsBoot' }), 3)
 }
 
 /**
  * The next monitor and the next reading of the clock come at once, since each delay would multiply the states.
- * (spec/cluster/models/pairwise/world.mu:314)
+ * (spec/cluster/models/pairwise/world.mu:316)
  */
 function onMachineState(x: DirectedHostWork, { active: copies, now: time }: MachineState): void {
   const { state } = x
@@ -1062,7 +1065,7 @@ function onMachineState(x: DirectedHostWork, { active: copies, now: time }: Mach
   x.emit(ReadClock$({ kind: 'ReadClock' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:322 */
+/** spec/cluster/models/pairwise/world.mu:324 */
 function onMayBoot(x: DirectedHostWork): void {
   const { state } = x
   if (x.asked(4, size(state.active) !== 0)) {
@@ -1077,7 +1080,7 @@ function onMayBoot(x: DirectedHostWork): void {
   x.emit(JoinRing$({ kind: 'JoinRing' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:328 */
+/** spec/cluster/models/pairwise/world.mu:330 */
 function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   const { config } = x
   const changed = config.features.change === 'none' ? emptySet<string>() : setOf<string>(['web'])
@@ -1112,28 +1115,28 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:340 */
+/** spec/cluster/models/pairwise/world.mu:342 */
 function onSynchronized(x: DirectedHostWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(5, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:341 */
+/** spec/cluster/models/pairwise/world.mu:343 */
 function onReconfigured(x: DirectedHostWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:342 */
+/** spec/cluster/models/pairwise/world.mu:344 */
 function onPlanned(x: DirectedHostWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(7, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:343 */
+/** spec/cluster/models/pairwise/world.mu:345 */
 function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): void {
   const { config, state } = x
-  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '344:39').definition === state.configured
+  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '346:39').definition === state.configured
   x.emit(ParametersCompared$({
     kind: 'ParametersCompared',
     job,
@@ -1141,13 +1144,13 @@ function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:350 */
+/** spec/cluster/models/pairwise/world.mu:352 */
 function onReadClock(x: DirectedHostWork): void {
   const { state } = x
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: state.now, offset: 0 }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:352 */
+/** spec/cluster/models/pairwise/world.mu:354 */
 function onRun(x: DirectedHostWork, { job }: Run): void {
   const { state } = x
   if (x.asked(8, job.name === 'web' && job.task !== 'notify')) {
@@ -1169,24 +1172,24 @@ function onRun(x: DirectedHostWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:365 */
+/** spec/cluster/models/pairwise/world.mu:367 */
 function onAgentEnded(x: DirectedHostWork, { job, code, active: copies }: AgentEnded): void {
   const { state } = x
   state.active = x.wrote(11, copies)
   x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: state.now, reason: '' }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:370 */
+/** spec/cluster/models/pairwise/world.mu:372 */
 function onFencingNeeded(x: DirectedHostWork, { requests }: FencingNeeded): void {
   reportFencing(x, size(requests) !== 0)
 }
 
-/** spec/cluster/models/pairwise/world.mu:371 */
+/** spec/cluster/models/pairwise/world.mu:373 */
 function onRegular(x: DirectedHostWork): void {
   reportFencing(x, false)
 }
 
-/** spec/cluster/models/pairwise/world.mu:372 */
+/** spec/cluster/models/pairwise/world.mu:374 */
 function reportFencing(x: DirectedHostWork, busy: boolean): void {
   const { state } = x
   if (x.asked(0, busy !== state.awaitsDevice)) {
@@ -1204,18 +1207,18 @@ const settingsOfDirectedHost: Settings<DirectedHostConfig> = {
 }
 
 const sitesOfDirectedHost: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 373, column: 8, text: 'busy != awaitsDevice' },
-  /* 1 */ { kind: 'assign', file, line: 374, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
-  /* 2 */ { kind: 'assign', file, line: 315, column: 5, text: 'active := copies', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 316, column: 5, text: 'now := time', field: 'now' },
-  /* 4 */ { kind: 'if', file, line: 323, column: 8, text: 'active != {}' },
-  /* 5 */ { kind: 'assign', file, line: 340, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 6 */ { kind: 'assign', file, line: 341, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 7 */ { kind: 'assign', file, line: 342, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 8 */ { kind: 'if', file, line: 353, column: 8, text: 'job.name == "web" and job.task != "notify"' },
-  /* 9 */ { kind: 'assign', file, line: 354, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
-  /* 10 */ { kind: 'if', file, line: 356, column: 8, text: 'job.interval > 0 or job.task == "expect"' },
-  /* 11 */ { kind: 'assign', file, line: 366, column: 5, text: 'active := copies', field: 'active' },
+  /* 0 */ { kind: 'if', file, line: 375, column: 8, text: 'busy != awaitsDevice' },
+  /* 1 */ { kind: 'assign', file, line: 376, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
+  /* 2 */ { kind: 'assign', file, line: 317, column: 5, text: 'active := copies', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 318, column: 5, text: 'now := time', field: 'now' },
+  /* 4 */ { kind: 'if', file, line: 325, column: 8, text: 'active != {}' },
+  /* 5 */ { kind: 'assign', file, line: 342, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 6 */ { kind: 'assign', file, line: 343, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 7 */ { kind: 'assign', file, line: 344, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 8 */ { kind: 'if', file, line: 355, column: 8, text: 'job.name == "web" and job.task != "notify"' },
+  /* 9 */ { kind: 'assign', file, line: 356, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
+  /* 10 */ { kind: 'if', file, line: 358, column: 8, text: 'job.interval > 0 or job.task == "expect"' },
+  /* 11 */ { kind: 'assign', file, line: 368, column: 5, text: 'active := copies', field: 'active' },
 ]
 
 const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
@@ -1234,7 +1237,7 @@ const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
 
 /**
  * A node's end of `Director`. Recurring monitors, comparisons and the clock answer at once.
- * (spec/cluster/models/pairwise/world.mu:298)
+ * (spec/cluster/models/pairwise/world.mu:300)
  */
 export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
   hears: Synchronized | Reconfigured | Planned | CompareParameters | ReadClock | Run | FencingNeeded | Regular,
@@ -1244,7 +1247,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
   kind: 'machine',
   name: 'DirectedHost',
   module: 'cluster/models/pairwise/world',
-  hash: 'bd6d7c6bc2d2c303db6db0ac08aa3c6da6b039430ef5e70c30e015407c15f3c5',
+  hash: '3e5a87724ffe8be219d44b4616b2b374a1a7bc1fb0c8053a5306638b777a4694',
   config: settingsOfDirectedHost.fields,
   phases: [],
   state: rulesOfDirectedHost.state,

@@ -9,6 +9,7 @@ use cluster/models/cibs: preferring, redefined, requiringUnfencing, set, sized, 
 /// - `promotion`: none, or by `score` or by `location`. With it or with `notification`, the resource `web` is cloned.
 /// - `group`: `web` is followed by `address`.
 /// - `ticket`: none, a loss policy, or `opposite`, which adds the resource `replica` for a site without the ticket.
+///   With `opposite role`, only the promoted role needs the ticket, and `Relocate` moves `replica` before the grant.
 /// - `change`: none, or a parameter that needs a `restart` or a `reload`.
 /// - `failing`: the operation of `web` that fails its first two times, on node 1 or `everywhere`, with `onFail`.
 /// - `slowNode`: the node whose agents end last.
@@ -32,6 +33,7 @@ type Features = {
 type Errand = Refresh | GrantTicket | Perish | PassTime | Relocate | RevokeTicket
 
 fn errandsFor(f: Features): list<Errand> {
+  if f.ticket == "opposite role" { return [Relocate, GrantTicket, RevokeTicket] }
   let all: list<Errand> = [Refresh, GrantTicket, Perish, Relocate, PassTime, RevokeTicket]
   return [
     e
@@ -47,8 +49,10 @@ fn errandsFor(f: Features): list<Errand> {
 }
 
 fn isCloned(f: Features): bool = f.promotion != "none" or f.notification
+fn hasReplica(f: Features): bool = f.ticket in { "opposite", "opposite role" }
 /// The role that depends on the ticket.
-fn ticketRole(f: Features): int = if f.promotion != "none" and f.ticket in { "demote", "fence" } then promoted else 0
+fn ticketRole(f: Features): int =
+  if f.promotion != "none" and f.ticket in { "demote", "fence", "opposite role" } then promoted else 0
 /// An instance can migrate only if its clone leaves a node free.
 fn instancesOf(f: Features): int = if isCloned(f) and not f.migration then 2 else 1
 
@@ -91,7 +95,10 @@ fn resourcesWith(f: Features, plain: ResourceEntry): list<ResourceEntry> {
   if isCloned(f) {
     all := wrapped(all, plain with { name: "webs", variant: Clone, meta: set(options) })
   }
-  return if f.ticket == "opposite" then append(all, plain with { name: "replica" }) else all
+  return
+    if hasReplica(f)
+      then append(all, plain with { name: "replica", meta: if f.ticket == "opposite" then plain.meta else meta })
+    else all
 }
 
 /// The cluster before and after `Relocate`.
@@ -115,16 +122,19 @@ fn clusterWith(f: Features, relocated: bool): Cluster {
     ticket: "shop",
     resource: 0,
     role: ticketRole(f),
-    loss: if f.ticket == "opposite" then "stop" else f.ticket
+    loss: get({ "opposite": "stop", "opposite role": "demote" }, f.ticket) ?? f.ticket
   )
   if f.ticket != "none" {
     cluster.cib.constraints := append(cluster.cib.constraints, RscTicket(ticket))
   }
-  if f.ticket == "opposite" {
+  if hasReplica(f) {
     cluster.cib.constraints := append(
       cluster.cib.constraints,
-      Unowned(ticket with { resource: size(cluster.cib.resources) - 1 })
+      Unowned(ticket with { resource: size(cluster.cib.resources) - 1, role: 0 })
     )
+  }
+  if f.ticket == "opposite role" {
+    preferring(cluster, size(cluster.cib.resources) - 1, cluster.cib.nodes[best].name)
   }
   if f.unfencing { requiringUnfencing(cluster) }
   return if relocated and f.change != "none" then redefined(cluster, "changed") else cluster

@@ -22,7 +22,7 @@ use cluster/properties: PoweredOff
 use cluster/replication: CibStore, Replicator
 use cluster/models/abstract-ring: Gone, JoinRing, KillAll, KillDaemon, Mend, Ordered, OrderedMessage, Part, Room,
   RoomPort, Unplug
-use cluster/models/pairwise/features: Errand, Features, clusterWith, errandsFor, instancesOf
+use cluster/models/pairwise/features: Errand, Features, clusterWith, errandsFor, instancesOf, ticketRole
 use cluster/models/world: labelIn, probe
 
 /// An active resource, and the label of the parameters that it runs with.
@@ -291,7 +291,9 @@ machine Director {
   fn isActiveOnce(): bool =
     forall name in keys(machines[1]) & keys(machines[2]):
       name != "replica" and instancesOf(config.features) == 2 and min(roleOn(1, name), roleOn(2, name)) < promoted
-  fn areOppositesApart(): bool = no a, b in keys(machines): "web" in machines[a] and "replica" in machines[b]
+  fn areOppositesApart(): bool =
+    no a, b in keys(machines):
+      roleOn(a, "web") >= max(started, ticketRole(config.features)) and "replica" in machines[b]
 }
 
 /// A node's end of `Director`. Recurring monitors, comparisons and the clock answer at once.
