@@ -72,6 +72,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   TwoAgents: () => import('./cluster/models/unowned.ts').then(one => one.TwoAgents),
   WatchdogPeers: () => import('./cluster/models/watchdog.ts').then(one => one.WatchdogPeers),
   WatchdogChip: () => import('./cluster/models/watchdog.ts').then(one => one.WatchdogChip),
+  WholeTransitions: () => import('./cluster/models/whole-transitions.ts').then(one => one.WholeTransitions),
   FragileDisk: () => import('./cluster/models/world.ts').then(one => one.FragileDisk),
   Trials: () => import('./cluster/models/world.ts').then(one => one.Trials),
   Console: () => import('./cluster/models/world.ts').then(one => one.Console),

@@ -2128,7 +2128,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     if (x.asked(55, job.task === 'promote' && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
-    arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps))
+    arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
   }
 }
 
@@ -4139,7 +4139,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'd56fb74cf033133f83a774a2ae648dc8a0c83bb1c3f9605ebe70b6843f19f577',
+  hash: '83285f3f36a4fd075e7ff02afb189a869915c3e20ff6815335e76eb9d6e6f04e',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

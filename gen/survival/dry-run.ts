@@ -7,6 +7,7 @@ import { type Ending, isProbe, outcomesOf, runs, sorted } from '../cluster/outco
 import { idleInput, planTransition } from '../cluster/planner.ts'
 import { type Replan, replansAtResult, replansAtStep } from '../cluster/planner/replanning.ts'
 import type { Deed, Step } from '../cluster/steps.ts'
+import { protocolVersion } from '../cluster/versions.ts'
 import type { Promotion } from '../policy/cib.ts'
 import type { Fencer } from '../survival/fencer.ts'
 import {
@@ -25,7 +26,7 @@ import type { Defect, Situation } from '../survival/situation.ts'
 
 /**
  * `continues`: the controller plans again by itself. Otherwise the scheduler may still have actions, which wait for the next event.
- * (spec/survival/dry-run.mu:12)
+ * (spec/survival/dry-run.mu:13)
  */
 export type PredictedTransition = Rec & { readonly plan: Plan; readonly result: Round; readonly continues: boolean }
 
@@ -43,7 +44,7 @@ export const PredictedTransitionShape: RecordShape = {
 const PredictedTransition$ = maker<PredictedTransition>('plan', 'result', 'continues')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
-/** spec/survival/dry-run.mu:14 */
+/** spec/survival/dry-run.mu:15 */
 export function predictTransition(before2: Situation, fencer: Fencer): PredictedTransition {
   const planned = planTransition(idleInput(before2.cib))
   const plan = planWith(planned.steps, planned.transition.work)
@@ -51,7 +52,7 @@ export function predictTransition(before2: Situation, fencer: Fencer): Predicted
   return PredictedTransition$({ plan, result, continues: plansAgain(planned.replans, before2, result) })
 }
 
-/** spec/survival/dry-run.mu:21 */
+/** spec/survival/dry-run.mu:22 */
 export function plansAgain(replans: List<Replan>, before2: Situation, result: Round): boolean {
   return size(replans) !== 0 ||
     causesEvent(before2, result) ||
@@ -60,7 +61,7 @@ export function plansAgain(replans: List<Replan>, before2: Situation, result: Ro
 
 /**
  * Whether something has failed, an agent has changed a promotion score, or a node has left.
- * (spec/survival/dry-run.mu:27)
+ * (spec/survival/dry-run.mu:28)
  */
 export function causesEvent(before2: Situation, result: Round): boolean {
   return size(result.failed) !== 0 ||
@@ -77,7 +78,7 @@ export function causesEvent(before2: Situation, result: Round): boolean {
 
 /**
  * Asks the planner about a successful action, given the states before and after its transition.
- * (spec/survival/dry-run.mu:35)
+ * (spec/survival/dry-run.mu:36)
  */
 export function replansOf(action: Deed, before2: Situation, after: Situation): List<Replan> {
   if (action.kind === 'Runs') {
@@ -91,7 +92,7 @@ export function replansOf(action: Deed, before2: Situation, after: Situation): L
     })
     return concat(
       replansAtStep(action, history),
-      replansAtResult(h, job, ending, true, historyAt(after, h), emptyMap<number, Step>()),
+      replansAtResult(h, job, ending, true, historyAt(after, h), emptyMap<number, Step>(), protocolVersion),
     )
   } else {}
   if (action.kind === 'Forgives') {

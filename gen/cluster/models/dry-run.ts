@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: 'da813ea3b14a4fdd9f15dc6d48c3e8475fd3c21499afd17baadb1e199ebe1108',
+  hash: '4b595902d9ff1a97311a45a4ac5b585ba1da318f0bdf2d7ca4c7d2cf335972f6',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -17,13 +17,14 @@ import {
   withoutHistory,
 } from '../../cluster/outcomes.ts'
 import { type Deed, type Step, taskOf } from '../../cluster/steps.ts'
+import { gateProtocol } from '../../cluster/versions.ts'
 
 /**
  * When to plan again. `cluster/planner` gives the reasons that are known in advance. The functions here give those that arise while the
  * steps run. A change of the membership, the configuration, the tickets or the attributes always causes a new plan.
  */
 
-/** spec/cluster/planner/replanning.mu:9 */
+/** spec/cluster/planner/replanning.mu:10 */
 export type Replan =
   | Rec & { readonly kind: 'ReplanAtOnce'; readonly reason: string }
   | Rec & { readonly kind: 'ReplanAfterActions'; readonly reason: string }
@@ -52,7 +53,7 @@ export const monitorCancelled: Replan = ReplanAfterActions$({
   reason: 'an action has cancelled a monitor that the graph takes for running',
 })
 
-/** For a step that begins. `history` is that of its node until then. (spec/cluster/planner/replanning.mu:18) */
+/** For a step that begins. `history` is that of its node until then. (spec/cluster/planner/replanning.mu:19) */
 export function replansAtStep(command: Deed, history: Own): List<Replan> {
   if (command.kind === 'Forgives') {
     const { name: name2 } = command
@@ -83,7 +84,7 @@ export function replansAtStep(command: Deed, history: Own): List<Replan> {
 
 /**
  * For the result of an operation on `host`. `history` includes the result, and `left` are the unfinished steps.
- * (spec/cluster/planner/replanning.mu:33)
+ * (spec/cluster/planner/replanning.mu:34)
  */
 export function replansAtResult(
   host: number,
@@ -92,6 +93,7 @@ export function replansAtResult(
   planned: boolean,
   history: Own,
   left: SortedMap<number, Step>,
+  protocol: number,
 ): List<Replan> {
   if (job.task === 'notify') {
     return List.of<Replan>()
@@ -104,7 +106,13 @@ export function replansAtResult(
     return replans
   }
   if (job.task === 'demote' && !left.values.some(s => stopsOn(s, job, host))) {
-    return append(replans, ReplanAtOnce$({ kind: 'ReplanAtOnce', reason: 'a demotion has replaced a reload' }))
+    const reason: string = 'a demotion has replaced a reload'
+    return append(
+      replans,
+      protocol >= gateProtocol
+        ? ReplanAfterActions$({ kind: 'ReplanAfterActions', reason })
+        : ReplanAtOnce$({ kind: 'ReplanAtOnce', reason }),
+    )
   }
   return job.task === 'migrate_from'
     ? append(replans, ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a migration has replaced a reload' }))
@@ -113,7 +121,7 @@ export function replansAtResult(
 
 /**
  * For an action that the gate refuses. Without other steps, the next plan would be the same.
- * (spec/cluster/planner/replanning.mu:57)
+ * (spec/cluster/planner/replanning.mu:60)
  */
 export function replansAtRefusal(left: SortedMap<number, Step>): List<Replan> {
   return left.values.some(s => !same(s.deed, Passes$({ kind: 'Passes' })) && taskOf(s) !== 'notify')

@@ -38,7 +38,7 @@ part of Controller {
           if from == self { own := withOutdatedParameters(own, { job.name }) }
         }
         if job.task == "promote" and failed(job, ending) { noteFailedPromotion(from, job.name) }
-        arrange(replansAtResult(h, job, ending, mine != {}, hostHistory(h), steps))
+        arrange(replansAtResult(h, job, ending, mine != {}, hostHistory(h), steps, ringProtocol))
       }
     }
   }

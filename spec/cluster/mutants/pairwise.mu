@@ -1,4 +1,4 @@
-/// Faults of the planner that the generated models catch.
+/// Faults of the planner that models with combined features catch.
 
 use cluster/controller: Controller
 use cluster/models/pairwise/generated/part1: Pairwise3, Pairwise4, Pairwise6, Pairwise13, Pairwise23, Pairwise27,
@@ -6,6 +6,7 @@ use cluster/models/pairwise/generated/part1: Pairwise3, Pairwise4, Pairwise6, Pa
 use cluster/models/pairwise/generated/part2: Pairwise36, Pairwise44, Pairwise45
 use cluster/models/pairwise/generated/part3: Pairwise63, Pairwise71, Pairwise75, Pairwise78, Pairwise79, Pairwise81,
   Pairwise86
+use cluster/models/whole-transitions: ReloadAfterDemotion, ReloadAfterMigration
 
 /// No transition follows a recovery that has no start on the same node.
 mutant DemotionLeavesRoleVacant of Controller on Pairwise3 {
@@ -53,6 +54,18 @@ mutant NotifiesForEver of Controller on Pairwise23 {
 mutant ReloadAbortsMigrations of Controller on Pairwise75 {
   change `ReplanAfterActions("a migration has replaced a reload")` to `ReplanAtOnce("")`
   caught by staysLive
+}
+
+/// The same abort, which shows without a restart too.
+mutant MigrationAbortsForReload of Controller on ReloadAfterMigration {
+  change `ReplanAfterActions("a migration has replaced a reload")` to `ReplanAtOnce("")`
+  caught by runsToItsEnd
+}
+
+/// The end of a demotion with a reload due aborts the transition.
+mutant DemotionAbortsForReload of Controller on ReloadAfterDemotion {
+  change `then ReplanAfterActions(reason) else ReplanAtOnce(reason)` to `then ReplanAtOnce(reason) else ReplanAtOnce(reason)`
+  caught by runsToItsEnd
 }
 
 /// No transition follows the fencing of the node that ran the service.

@@ -5,6 +5,7 @@ use cluster/migration: stopsOn
 use cluster/outcomes: AgentResult, Job, NodeHistory, failed, historyOf, isMonitorEntry, isProbe, outcomesOf,
   withFailuresCleared, withoutHistory
 use cluster/steps: Step, StepCommand, taskOf
+use cluster/versions: gateProtocol
 
 type Replan =
   // Aborts the transition.
@@ -36,7 +37,8 @@ fn replansAtResult(
   ending: AgentResult,
   planned: bool,
   history: NodeHistory,
-  left: map<int, Step>
+  left: map<int, Step>,
+  protocol: int
 ): list<Replan> {
   // Its result is not recorded, so another transition would only repeat it.
   if job.task == "notify" { return [] }
@@ -44,10 +46,11 @@ fn replansAtResult(
   let replans: list<Replan> = if isExpected then [] else [ReplanAtOnce("an operation had an unexpected result")]
   // The scheduler drops a reload in favour of a migration or a demotion, which leaves the old parameters in use.
   if historyOf(history, job).changedSinceStart != Some(Reloadable) { return replans }
+  // An abort would move a resource that has stopped for a restart, and restart one that has yet to migrate.
   if job.task == "demote" and no _, s in left: stopsOn(s, job, Some(host)) {
-    return append(replans, ReplanAtOnce("a demotion has replaced a reload"))
+    let reason = "a demotion has replaced a reload"
+    return append(replans, if protocol >= gateProtocol then ReplanAfterActions(reason) else ReplanAtOnce(reason))
   }
-  // An abort would restart the resources that have yet to migrate after this one.
   return
     if job.task == "migrate_from" then append(replans, ReplanAfterActions("a migration has replaced a reload"))
     else replans

@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '3239c61f7a9d57cf6c22477e2e21c50c94c28443655a5aaf38a4b477e9dace24',
+  hash: 'b0b15e5cbeb846e317bfa3d5a8156efd658c51e26c73858a59d039035d5a7558',
   config: settings.fields,
   phases: [],
   state: rules.state,
