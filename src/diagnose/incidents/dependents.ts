@@ -4,7 +4,7 @@ import type { Claim } from '../state/claims.ts'
 import type { Period } from '../state/periods.ts'
 import { changesIn, hasLog, isUndone, type Shortfall, shortfallsFrom } from '../state/shortfalls.ts'
 import type { State } from '../state/state.ts'
-import { lackingIn, servesClients, startedText, startsIn } from './recovery.ts'
+import { earlierRecovery, lackingIn, lacksLog, servesClients, startedText, startsIn } from './recovery.ts'
 import { claim, open, overSince } from './sentences.ts'
 
 /** What the recovery of a resource has interrupted: the resources that depend on it, and a promoted role. */
@@ -40,12 +40,6 @@ function mayHaveEndedBefore({ last, end, repair }: Period, state: State): boolea
   return lacksLog(last, state)
 }
 
-/** Whether the log of some node is missing at the time of a failure. */
-function lacksLog({ node, at }: Fact, state: State): boolean {
-  const nodes = new Set([node, ...state.all(['node-lost', 'node-joined']).map(one => one.node)])
-  return state.hosts < 2 || [...nodes].some(host => !state.reaches(host, at))
-}
-
 /** Takes the shortfalls between a failure and its end, since only the DC logs which resources depend on the failed one. */
 export function interruptionsOf(period: Period, state: State): Interruptions {
   const { first, end } = period
@@ -73,7 +67,7 @@ export function interruptionsOf(period: Period, state: State): Interruptions {
 /** Says how far the recovery has come, once the failed resource itself is back with `end`. */
 export function recoveryText(end: Fact, onset: Fact, { pending, resumed, isLate }: Interruptions): Claim {
   const back = describe(end) + (resumed.length > 0 ? `, and then ${startedText(resumed)}` : '')
-  const earlier = isLate ? ' A log that is missing may show an earlier recovery.' : ''
+  const earlier = isLate ? earlierRecovery : ''
   if (pending.length === 0)
     return claim(`${overSince(resumed.at(-1) ?? end, onset)} ${back}.${earlier}`, end, ...resumed)
   return open(

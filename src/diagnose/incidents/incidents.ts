@@ -156,8 +156,9 @@ function latestFirst(aspect: Aspect, state: State): Period[] {
     (one.facts.some(({ action, to }) => action === 'stop' || to) ? 8 : 0) +
     (one.end ? 0 : mayBeRecovered(one, state) ? 2 : 4) +
     (planned.has(one.first.resource) ? 1 : 0)
+  const decidedAtOnce = ({ facts, first }: Period) => facts.filter(({ at }) => at - first.at < second / 4).length
   return bursts.flatMap(some =>
-    some.sort((a, b) => weight(b) - weight(a) || (aspect === 'plan' ? b.facts.length - a.facts.length : 0)),
+    some.sort((a, b) => weight(b) - weight(a) || (aspect === 'plan' ? decidedAtOnce(b) - decidedAtOnce(a) : 0)),
   )
 }
 

@@ -12,6 +12,7 @@ import { claim, namesIn, open, overSince, say, sentence, timed, unless } from '.
 
 type Recovery = Required<Pick<Draft, 'end' | 'outcome' | 'evidence'>>
 
+export const earlierRecovery = ' A log that is missing may show an earlier recovery.'
 const mostNamed = 4
 const upheavals = ['node-lost', 'node-shutdown', 'quorum-lost', 'started', 'operation-failed'] as const
 const setbackKinds = ['not-running', 'unplaceable', 'operation-failed', 'operation-timeout'] as const
@@ -64,8 +65,9 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
   const awaited = [...new Set(pending.map(({ action = '' }) => (/^promote$/i.test(action) ? 'promotion' : 'start')))]
   const chosen = `The cluster chose ${targets} for ${namesIn(pending, 'resource', mostNamed)}`
   const away = `No recognised line shows ${absent} joining after that.`
+  const verdict = end ? overSince(end.at < since.at ? since : end, since) : 'In part:'
   const outcome: Recovery['outcome'] = [
-    claim(`${end ? overSince(end.at < since.at ? since : end, since) : 'In part:'} ${startedText(starts)}.`, ...starts),
+    claim(`${verdict} ${startedText(starts)}.${caveatOn(latest, back, state)}`, ...starts),
     end?.kind === 'running' && end !== shown[0] && say`Then ${end}.`,
     { ...(end && starts.length === 0 ? say`${overSince(end, since)} ${shown[0]}.` : say`${shown[0]}.`), from: shown },
     say`${starts.length > 0 ? 'But' : 'No:'} ${stopped}.`,
@@ -89,6 +91,18 @@ export function recoveryOf(since: Fact, all: readonly Fact[], state: State, abse
     !end && !back && since.kind === 'node-lost' && maintenanceDuring(since, state),
   ]
   return { end, outcome, evidence: [...starts, back] }
+}
+
+/** Whether the log of some node is missing at the time of a fact. */
+export function lacksLog({ node, at }: Fact, state: State): boolean {
+  const nodes = new Set([node, ...state.all(['node-lost', 'node-joined']).map(one => one.node)])
+  return state.hosts < 2 || [...nodes].some(host => !state.reaches(host, at))
+}
+
+/** A start after the return of a node and another upheaval may answer that, while the recovery is in a log that is missing. */
+function caveatOn(start: Fact | undefined, back: Fact | undefined, state: State): string {
+  const next = start && back && state.first(upheavals, {}, back.at + skew, start.at)
+  return next && lacksLog(next, state) ? earlierRecovery : ''
 }
 
 /** Names the standbys, bans, moves and disabled resources that were in effect when the scheduler found no node for a resource, and gave no reason. */

@@ -144,3 +144,22 @@ test("the DC's report of a start does not put it before those that it waited for
   const own = journal(`${started('fs')}\n${started('app')}`).replaceAll(' alpha ', ' beta ')
   expect(await firstLines([dc, own])).toMatch(/Over: +Yes, as of 10:00:05: app was started on beta\. \(1\.log:2\)/)
 })
+
+test('a promotion after a later failure may not be the recovery from a fencing, if a log is missing', async () => {
+  const log = `00:12 n3 n2 (node 2) has left\n00:13 n3 decided to fence n2: peer is no longer part of the cluster
+    00:13 n3 decided to move db:0 from n2 to n1: n2 is lost\n00:13 n3 n1 has fenced n2
+    00:14 n3 decided to promote db:0 on n1\n00:14 n3 decided to demote db:1 on n3\n00:15 n3 demote of db done
+    00:29 n3 n2 (node 2) has joined\n00:36 n3 monitor of db failed with 1 (error)
+    00:45 n3 decided to promote db:1 on n3\n00:45 n3 promote of db done`
+  const { answers } = await diagnosed([musterJournal(log)])
+  const fencing = answers.find(({ text }) => text.startsWith('n2 was fenced'))
+  expect(fencing.over[0].text).toMatch(/promoted on n3\. A log that is missing may show an earlier recovery/)
+})
+
+test('a standby that is taken back at once is still told by the moves from its node', async () => {
+  const log = `00:55 n1 standby of n1 is now on
+    00:55 n1 decided to move a from n1 to n2: n1 is in standby\n00:55 n1 decided to move b from n1 to n2: n1 is in standby
+    00:55 n1 decided to move c from n2 to n3: colocation apart keeps it away from a, which is placed on n2
+    00:56 n1 standby of n1 is now off\n00:56 n1 decided to move a from n2 to n1\n00:56 n1 decided to move b from n2 to n1`
+  expect(await firstLines([musterJournal(log)])).toMatch(/^What: .{0,60}decided to move a from n1 to n2/)
+})
