@@ -157,6 +157,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   ReplicatingSite: () => import('./ticket/models/config-replication.ts').then(one => one.ReplicatingSite),
   ConfigKept: () => import('./ticket/models/config-replication.ts').then(one => one.ConfigKept),
   BoothdUpdates: () => import('./ticket/models/convergence.ts').then(one => one.BoothdUpdates),
+  JoiningNode: () => import('./ticket/models/grant-search.ts').then(one => one.JoiningNode),
   Rival: () => import('./ticket/models/latency.ts').then(one => one.Rival),
   Forger: () => import('./ticket/models/registry-assumptions.ts').then(one => one.Forger),
   SiteNode: () => import('./ticket/models/registry-assumptions.ts').then(one => one.SiteNode),

@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, Site } from '../../src/core/machine.ts'
-import { emptySet, given } from '../../src/core/ops.ts'
+import { emptySet, given, subset } from '../../src/core/ops.ts'
 import { quickStep } from '../../src/core/quick.ts'
 import {
   type Reaction,
@@ -40,7 +40,7 @@ import {
 /**
  * Converts a survey of the site's cluster into signals for the other machines of a member: the partition of its node (`PartitionIs`),
  * a manual grant that the member has forgotten (`GrantFound`), and the settings and lease that a floating member inherits (`Restore`
- * and `Resume`). It sends no messages. `RegistryMoves` and the models derived from `OutageRules` include it.
+ * and `Resume`). It sends no messages. `GrantSearch`, `RegistryMoves` and the models derived from `OutageRules` include it.
  */
 
 const file = 'spec/ticket/site-status.mu'
@@ -51,13 +51,20 @@ const file = 'spec/ticket/site-status.mu'
  */
 export type ClusterGrant = Rec & { readonly remaining: number | null }
 
-/** spec/ticket/site-status.mu:12 */
-export type ClusterSurvey = Rec & { readonly partition: Partition; readonly grant: ClusterGrant | null }
+/**
+ * A node has quorum before it is `synchronized` with the other members. Until then, a grant may be missing or outdated.
+ * (spec/ticket/site-status.mu:13)
+ */
+export type ClusterSurvey = Rec & {
+  readonly partition: Partition
+  readonly grant: ClusterGrant | null
+  readonly synchronized: boolean
+}
 
 /**
  * The state that a floating member stores in a cluster property. `revoked` is the term that a revoke ended, and `lastOwned` the latest
  * term with an owner. `granted` is for manual tickets, whose grant must survive a restart of the cluster.
- * (spec/ticket/site-status.mu:16)
+ * (spec/ticket/site-status.mu:17)
  */
 export type StoredSettings = Rec & {
   readonly bid: Bid | null
@@ -71,7 +78,7 @@ export type StoredSettings = Rec & {
 
 /**
  * From the host; `None` if the cluster does not answer. `shutdown` is then the record that its node has left, if any.
- * (spec/ticket/site-status.mu:27)
+ * (spec/ticket/site-status.mu:28)
  */
 export type ClusterSurveyed = Rec & {
   readonly kind: 'ClusterSurveyed'
@@ -79,7 +86,10 @@ export type ClusterSurveyed = Rec & {
   readonly shutdown: Shutdown | null
 }
 
-/** From the host, once, at the start of a floating member. (spec/ticket/site-status.mu:29) */
+/**
+ * From the host, once, at the start of a floating member, with the first survey that is `synchronized`.
+ * (spec/ticket/site-status.mu:30)
+ */
 export type TakeOver = Rec & {
   readonly kind: 'TakeOver'
   readonly survey: ClusterSurvey
@@ -100,6 +110,7 @@ export const ClusterSurveyShape: RecordShape = {
   fields: [
     { name: 'partition', shape: PartitionShape },
     { name: 'grant', shape: { kind: 'option', of: ClusterGrantShape } },
+    { name: 'synchronized', shape: { kind: 'bool' } },
   ],
 }
 
@@ -186,7 +197,7 @@ function react(name: string): Reaction<SiteSurveyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/site-status.mu:44 */
+/** spec/ticket/site-status.mu:45 */
 function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurveyed): void {
   const { state } = x
   if (survey === null) {
@@ -197,9 +208,12 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
     }))
   } else {
     x.emit(PartitionIs$({ kind: 'PartitionIs', partition: survey.partition, leftActive: false }))
-    // only a quorate partition knows all grants
-    if (!x.asked(0, state.searching && canRun(survey.partition))) return x.refuse(0)
-    state.searching = x.wrote(1, false)
+    // the node may have missed a grant or a revoke
+    if (!x.asked(0, state.searching && survey.synchronized && canRun(survey.partition))) return x.refuse(0)
+    state.searching = x.wrote(
+      1,
+      survey.grant === null && !subset(survey.partition.configured, survey.partition.members),
+    )
     if (x.asked(2, survey.grant !== null)) {
       x.emit(GrantFound$({ kind: 'GrantFound', term: 0, validFor: 0 }))
     }
@@ -208,7 +222,7 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
 
 /**
  * The member's own grant ends the search. Otherwise a survey in progress could bring that grant back after a revoke.
- * (spec/ticket/site-status.mu:56)
+ * (spec/ticket/site-status.mu:58)
  */
 function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   const { state } = x
@@ -217,7 +231,7 @@ function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   }
 }
 
-/** spec/ticket/site-status.mu:60 */
+/** spec/ticket/site-status.mu:62 */
 function onTakeOver(x: SiteSurveyWork, { survey, settings: settings2 }: TakeOver): void {
   const { config } = x
   const validFor: number = given(
@@ -252,11 +266,11 @@ const settings: Settings<SiteSurveyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 49, column: 14, text: 'searching and canRun(it.partition)', reason: 'only a quorate partition knows all grants' },
-  /* 1 */ { kind: 'assign', file, line: 50, column: 9, text: 'searching := false', field: 'searching' },
-  /* 2 */ { kind: 'if', file, line: 51, column: 12, text: 'it.grant != None' },
-  /* 3 */ { kind: 'if', file, line: 57, column: 8, text: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 57, column: 18, text: 'searching := false', field: 'searching' },
+  /* 0 */ { kind: 'when', file, line: 50, column: 14, text: 'searching and it.synchronized and canRun(it.partition)', reason: 'the node may have missed a grant or a revoke' },
+  /* 1 */ { kind: 'assign', file, line: 52, column: 9, text: 'searching := it.grant == None and not it.partition.configured subset it.partition.members', field: 'searching' },
+  /* 2 */ { kind: 'if', file, line: 53, column: 12, text: 'it.grant != None' },
+  /* 3 */ { kind: 'if', file, line: 59, column: 8, text: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 59, column: 18, text: 'searching := false', field: 'searching' },
 ]
 
 const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
@@ -268,7 +282,7 @@ const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
   draft: (before, write) => produce<SiteSurveyState, Open<SiteSurveyState>>(before, write),
 }
 
-/** spec/ticket/site-status.mu:34 */
+/** spec/ticket/site-status.mu:35 */
 export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   hears: ClusterSurveyed | WriteTicket | TakeOver,
   emits: PartitionIs | GrantFound | Restore | Resume,
@@ -277,7 +291,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/site-status',
-  hash: '0f2f39196504217682e49386da563d5d4957bb49f36a37bf235a630411eb2b04',
+  hash: '9e9fb84227758420cbf68b55afd9fb9cab7c27fcf74be4b6062a104bb1dcca49',
   config: settings.fields,
   phases: [],
   state: rules.state,

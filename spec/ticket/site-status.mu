@@ -1,6 +1,6 @@
 /// Converts a survey of the site's cluster into signals for the other machines of a member: the partition of its node (`PartitionIs`),
 /// a manual grant that the member has forgotten (`GrantFound`), and the settings and lease that a floating member inherits (`Restore`
-/// and `Resume`). It sends no messages. `RegistryMoves` and the models derived from `OutageRules` include it.
+/// and `Resume`). It sends no messages. `GrantSearch`, `RegistryMoves` and the models derived from `OutageRules` include it.
 
 use ticket/messages: GrantFound, Resume, WriteTicket
 use ticket/bids: Bid
@@ -9,7 +9,8 @@ use ticket/cib-writer: Shutdown, absenceBy
 
 /// A grant in the cluster. A Muster node times its lease itself, and does not report the remainder.
 type ClusterGrant = { remaining: duration? }
-type ClusterSurvey = { partition: Partition, grant: ClusterGrant? }
+/// A node has quorum before it is `synchronized` with the other members. Until then, a grant may be missing or outdated.
+type ClusterSurvey = { partition: Partition, grant: ClusterGrant?, synchronized: bool = true }
 
 /// The state that a floating member stores in a cluster property. `revoked` is the term that a revoke ended, and `lastOwned` the latest
 /// term with an owner. `granted` is for manual tickets, whose grant must survive a restart of the cluster.
@@ -25,7 +26,7 @@ type StoredSettings = {
 
 /// From the host; `None` if the cluster does not answer. `shutdown` is then the record that its node has left, if any.
 signal ClusterSurveyed(survey: ClusterSurvey?, shutdown: Shutdown? = None)
-/// From the host, once, at the start of a floating member.
+/// From the host, once, at the start of a floating member, with the first survey that is `synchronized`.
 signal TakeOver(survey: ClusterSurvey, settings: StoredSettings)
 
 /// Longer than any lease. `Ticket` shortens it to `expire`.
@@ -46,8 +47,9 @@ machine SiteSurvey {
       None => emit PartitionIs(partition: None, leftActive: absenceBy(shutdown, true) == LeftActive)
       Some(it) => {
         emit PartitionIs(partition: Some(it.partition))
-        when searching and canRun(it.partition) else "only a quorate partition knows all grants"
-        searching := false
+        when searching and it.synchronized and canRun(it.partition) else "the node may have missed a grant or a revoke"
+        // An absent node may be the last to know of the grant, and bring it back.
+        searching := it.grant == None and not it.partition.configured subset it.partition.members
         if it.grant != None { emit GrantFound(term: 0, validFor: 0s) }
       }
     }

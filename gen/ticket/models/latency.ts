@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '8d7bd733913839f8a05e96c71229013e810b6ba043858804e35678122cad4937',
+  hash: '4712aafccf8b41c5e68b4a098b21f076147cb7306abeefe0f9b199e162ed5339',
   config: settings.fields,
   phases: [],
   state: rules.state,

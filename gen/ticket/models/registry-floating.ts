@@ -38,7 +38,7 @@ const file = 'spec/ticket/models/registry-floating.mu'
 const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
 const CibSurvey$ = maker<CibSurvey>('kind')
 const ClusterGrant$ = maker<ClusterGrant>('remaining')
-const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant')
+const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant', 'synchronized')
 const StoredSettings$ = maker<StoredSettings>(
   'bid',
   'attributes',
@@ -153,7 +153,7 @@ function onCibSurveyed(x: SuccessorWork, { granted: has2 }: CibSurveyed, cluster
   })
   x.emit(TakeOver$({
     kind: 'TakeOver',
-    survey: ClusterSurvey$({ partition, grant: has2 ? ClusterGrant$({ remaining: null }) : null }),
+    survey: ClusterSurvey$({ partition, grant: has2 ? ClusterGrant$({ remaining: null }) : null, synchronized: true }),
     settings: StoredSettings$({
       bid: config.bid,
       attributes: emptyMap<string, string>(),
@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '2301818391472c37641032e72887fea5b2884b87323c2091018f5f416def0b7e',
+  hash: '2814e2516d454ee5785a0c0430990efaffebea5d95f7db2bd169c68a9c7afb1c',
   config: settings.fields,
   phases: [],
   state: rules.state,

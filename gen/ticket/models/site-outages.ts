@@ -30,7 +30,7 @@ const file = 'spec/ticket/models/site-outages.mu'
 const timeout$ = maker<Named>('kind')
 const CibSurvey$ = maker<CibSurvey>('kind')
 const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing', 'needsQuorum', 'maintenance')
-const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant')
+const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant', 'synchronized')
 const ClusterSurveyed$ = maker<ClusterSurveyed>('kind', 'survey', 'shutdown')
 
 export interface SurveyorConfig {
@@ -91,7 +91,7 @@ function onCibSurveyed(x: SurveyorWork, { up: answers }: CibSurveyed, cluster: N
   })
   x.emit(ClusterSurveyed$({
     kind: 'ClusterSurveyed',
-    survey: answers ? ClusterSurvey$({ partition, grant: null }) : null,
+    survey: answers ? ClusterSurvey$({ partition, grant: null, synchronized: true }) : null,
     shutdown: null,
   }))
 }
@@ -127,7 +127,7 @@ export const Surveyor: Machine<SurveyorConfig, SurveyorState, {
   kind: 'machine',
   name: 'Surveyor',
   module: 'ticket/models/site-outages',
-  hash: 'c004c3d981ced9a480653909a1a12325d9149f26a87aecf1241e3c0b5cd44626',
+  hash: '825354de38c238b5b3ce4c105359fa481f2eeeee776aa9871bc75de9d272818d',
   config: settingsOfSurveyor.fields,
   phases: [],
   state: rulesOfSurveyor.state,
@@ -209,7 +209,7 @@ export const Crashes: Machine<CrashesConfig, CrashesState> = {
   kind: 'monitor',
   name: 'Crashes',
   module: 'ticket/models/site-outages',
-  hash: 'a7abe743d03020e91b6e8b23c1047799b8030771a088bf4dbb7eed3a9d319e0e',
+  hash: '5199bb0a87f8e1f4391c5e29f4a2a614fbcc1eedc3aeeb1cf9128c951c501cc3',
   config: settingsOfCrashes.fields,
   phases: [],
   state: rulesOfCrashes.state,

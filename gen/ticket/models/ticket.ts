@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'ticket/models/ticket',
-  hash: 'de2539c552993c29899403fddcd8edb4759e4ab3c2d16c164c289579ba522f5a',
+  hash: '3834d00dd35ecb8c23b999d334cbb646c3e4470d60c47d30cef291cb537dcecc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -5,6 +5,8 @@ use ticket/ticket: Ticket
 use ticket/candidacy: Candidacy
 use ticket/cib-writer: TicketWriter
 use ticket/manual: ManualTicket
+use ticket/site-status: SiteSurvey
+use ticket/models/grant-search: GrantSearch, RevokedGrantSearch
 use ticket/models/site-outages: OutageInMaintenance, OutageMemberRestarts, OutageSiteShutDown, OutageAfterReboot,
   OutageEverywhere
 use ticket/models/convergence: ConvergesAfterMissedRevoke, ConvergesAfterMissedGrant, ConvergesAfterSiteMissedGrant,
@@ -82,4 +84,16 @@ mutant NamesItself of Ticket on OutageEverywhere {
 mutant KeepsWhileShutDown of TicketWriter on OutageSiteShutDown {
   change `emit SiteUnavailable` to `ignore "it waits"`
   caught by served
+}
+
+/// A member believes a node that has quorum, but has not yet heard the others' tickets.
+mutant SearchesBeforeExchange of SiteSurvey on GrantSearch, RevokedGrantSearch {
+  change `and it.synchronized` to ``
+  caught by concludesTruly
+}
+
+/// A member stops looking for a manual grant while a node is absent.
+mutant SearchEndsWithQuorum of SiteSurvey on GrantSearch {
+  change `not it.partition.configured subset it.partition.members` to `false`
+  caught by concludesTruly
 }

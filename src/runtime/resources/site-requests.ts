@@ -1,4 +1,5 @@
 import { optionsOf } from '../../../gen/policy/unpack/options.ts'
+import { same } from '../../core/value.ts'
 import { propertiesIn } from '../../formats/cib/ticket-properties.ts'
 import type { Handlers } from '../daemon/service.ts'
 import { quorumReport } from '../groups/quorum-info.ts'
@@ -25,7 +26,8 @@ export function siteRequests({ node, state, members }: RequestsOptions): Handler
       }
       // The nodes time the lease themselves.
       const grants = Object.fromEntries([...cluster.cib.tickets].map(([ticket]) => [ticket, null]))
-      return { partition, grants, properties: propertiesIn(configurationOf(cluster)?.document.root) }
+      const synchronized = controller.phase === 'Acting' && same(controller.members, decided.members)
+      return { partition, synchronized, grants, properties: propertiesIn(configurationOf(cluster)?.document.root) }
     },
   }
 }

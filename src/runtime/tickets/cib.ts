@@ -17,6 +17,8 @@ export interface Grant {
 /** The status that a site's cluster reports. */
 export interface Survey {
   readonly partition: Partition
+  /** It is `false` while a Muster node exchanges the CIB and the grants with the members of a new ring. */
+  readonly synchronized?: boolean
   /** The granted tickets, each with the milliseconds left of its lease if the cluster reports them. */
   readonly grants: Readonly<Record<string, number | null>>
   /** The cluster properties that `store` has set. */

@@ -1,11 +1,13 @@
 import type { ClusterSurvey, TakeOver } from '../../../gen/ticket/site-status.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
-import { every } from '../host/clock.ts'
+import { type Clock, every } from '../host/clock.ts'
 import type { Cib, Survey } from './cib.ts'
 import { surveyMs } from './configure.ts'
 import { printSettings, propertyOf, readSettings, type Settings } from './settings.ts'
 import { viewOf } from './view.ts'
+
+const retryMs = 100
 
 /** A member's view of its own cluster. */
 export interface Site {
@@ -24,7 +26,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   const survey = (): Promise<Survey> =>
     cib().survey?.() ?? Promise.reject(new Error('it is neither a Muster node nor crm_ticket beside cibadmin'))
   const first = floating
-    ? await survey().catch((error: Error) => {
+    ? await whenSynchronized(survey, clock).catch((error: Error) => {
         throw new Error(`--floating cannot read the cluster: ${error.message}`)
       })
     : undefined
@@ -95,13 +97,24 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   }
 }
 
+/** The timeout of the member's start bounds the wait. */
+async function whenSynchronized(survey: () => Promise<Survey>, clock: Clock): Promise<Survey> {
+  let found = await survey()
+  while (found.synchronized === false) {
+    await new Promise<void>(resolve => clock.after(retryMs, resolve))
+    found = await survey()
+  }
+  return found
+}
+
 function needsSurvey(host: ServedHost): boolean {
   const { candidacy, survey } = viewOf(host)
   return survey.searching || candidacy.bid !== null || candidacy.unavailable
 }
 
-function surveyFor(ticket: string, { partition, grants }: Survey): ClusterSurvey {
-  return rec({ partition, grant: Object.hasOwn(grants, ticket) ? rec({ remaining: grants[ticket] ?? null }) : null })
+function surveyFor(ticket: string, { partition, grants, synchronized = true }: Survey): ClusterSurvey {
+  const grant = Object.hasOwn(grants, ticket) ? rec({ remaining: grants[ticket] ?? null }) : null
+  return rec({ partition, grant, synchronized })
 }
 
 function takeOver(ticket: string, found: Survey, stored: Settings): TakeOver {
