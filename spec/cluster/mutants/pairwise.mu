@@ -4,8 +4,8 @@ use cluster/controller: Controller
 use cluster/models/pairwise/generated/part1: Pairwise3, Pairwise4, Pairwise6, Pairwise13, Pairwise23, Pairwise27,
   Pairwise30
 use cluster/models/pairwise/generated/part2: Pairwise36, Pairwise44, Pairwise45
-use cluster/models/pairwise/generated/part3: Pairwise63, Pairwise71, Pairwise75, Pairwise78, Pairwise79, Pairwise81,
-  Pairwise86
+use cluster/models/pairwise/generated/part3: Pairwise63, Pairwise75, Pairwise78, Pairwise79, Pairwise81, Pairwise86
+use cluster/models/cleared-failure: ClearedBeforeStop
 use cluster/models/whole-transitions: ReloadAfterDemotion, ReloadAfterMigration
 
 /// No transition follows a recovery that has no start on the same node.
@@ -21,7 +21,7 @@ mutant MigratesPromotedInstance of Controller on Pairwise44 {
 }
 
 /// `on-fail=stop` keeps a resource stopped although its failure has been cleared.
-mutant ClearedFailureKeepsStopped of Controller on Pairwise71 {
+mutant ClearedFailureKeepsStopped of Controller on ClearedBeforeStop {
   change `endsClearedFailure(steps, work.cib)` to `false`
   caught by recovers
 }

@@ -27,7 +27,7 @@ mutant AttributeInterruptsRestart of Controller on RestartKeepsAttribute {
 /// A refresh probes only with the parameters of the start, so a restart by hand goes unnoticed.
 mutant RefreshKeepsOldParameters of Controller on RefreshedAfterRestartByHand {
   change `beginOperation(h, job, None)` to `beginOperation(h,
-    if isProbe(job) then job with { expected: 7 } else job, None)`
+    if job.task == "monitor" then job with { expected: 7 } else job, None)`
   caught by undisturbed
 }
 

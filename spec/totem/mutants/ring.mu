@@ -15,14 +15,14 @@ mutant RingIdRestored of Evs on Evs2Lossy {
 }
 
 /// A node in Gather still accepts tokens of the interrupted ring (d99fba72), and reports the aru of the previous ring in them. The
-/// others conclude that it has messages that it never received.
+/// others conclude that it has messages that it never received. It also stores its new messages among those of the previous ring.
 mutant TakesTokensInGather of Evs on Squall {
   change `on Token as token in Recovery, Operational {` to `on Token as token in Gather, Recovery, Operational {`
   change `ignore Token in Gather, Commit because` to `ignore Token in Commit because`
   change `state in Commit, Recovery, Operational {
     joining` to `state in Gather, Commit, Recovery, Operational {
     joining`
-  caught by wasSent
+  caught by storesOneRing
 }
 
 /// The representative sends an initial token for every copy of the commit token that completes the second rotation (4ee84c51).

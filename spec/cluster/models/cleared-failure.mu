@@ -1,0 +1,11 @@
+/// A start with `on-fail=stop` fails while its parameters change. The change clears the failure before the resource has stopped.
+
+use cluster/models/pairwise/features: Features, clusterWith
+use cluster/models/pairwise/properties: Pairwise
+
+const corrected: Features = Features(onFail: "stop", failing: "start", change: "restart")
+
+model ClearedBeforeStop of Pairwise {
+  nodes members { Controller { initial: clusterWith(corrected, false) }, DirectedHost { features: corrected } }
+  nodes room { Director { features: corrected } }
+}
