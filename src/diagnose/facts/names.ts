@@ -1,5 +1,4 @@
 import { groupedBy } from '../grouped.ts'
-import { executorNames } from './executors.ts'
 import { type Fact, minute, second, unnamedHost } from './fact.ts'
 
 const byId = /^(?:node |nodes-|num-|status-|node_state\[@id=')(\d+)(?:'\])?$/
@@ -15,10 +14,6 @@ export function named(given: readonly Fact[]): { readonly facts: Fact[]; readonl
   const spelling = spellings(new Set(whole.flatMap(one => fields.flatMap(field => one[field] ?? []))))
   const spelt = whole.map(one => renamed(one, name => spelling.get(name)))
   const ids = namesById(spelt)
-  for (const [host, name] of executorNames(spelt)) {
-    const id = Number(byId.exec(host)?.[1])
-    if (!ids.has(id) && ![...ids.values()].includes(name)) ids.set(id, name)
-  }
   const nameOf = (name: string): string | undefined => {
     const id = byId.exec(name)?.[1]
     return id && (ids.get(Number(id)) ?? `node ${id}`)

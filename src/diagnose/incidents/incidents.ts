@@ -151,10 +151,11 @@ function latestFirst(aspect: Aspect, state: State): Period[] {
     else bursts.unshift([period])
   }
   // Of these, a failed stop or a move comes first, then a failure that lasts, and then one that the cluster acted on.
+  // The moves from a node in standby come before their side effects.
   const planned = new Set(state.all('planned').map(({ resource }) => resource))
   const weight = (one: Period) =>
     (one.facts.some(({ action, to }) => action === 'stop' || to) ? 8 : 0) +
-    (one.end ? 0 : mayBeRecovered(one, state) ? 2 : 4) +
+    (one.first.cause === 'standby' ? 6 : one.end ? 0 : mayBeRecovered(one, state) ? 2 : 4) +
     (planned.has(one.first.resource) ? 1 : 0)
   const decidedAtOnce = ({ facts, first }: Period) => facts.filter(({ at }) => at - first.at < second / 4).length
   return bursts.flatMap(some =>

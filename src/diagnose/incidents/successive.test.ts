@@ -160,6 +160,19 @@ test('a standby that is taken back at once is still told by the moves from its n
   const log = `00:55 n1 standby of n1 is now on
     00:55 n1 decided to move a from n1 to n2: n1 is in standby\n00:55 n1 decided to move b from n1 to n2: n1 is in standby
     00:55 n1 decided to move c from n2 to n3: colocation apart keeps it away from a, which is placed on n2
-    00:56 n1 standby of n1 is now off\n00:56 n1 decided to move a from n2 to n1\n00:56 n1 decided to move b from n2 to n1`
+    00:56 n1 standby of n1 is now off\n00:56 n1 decided to move a from n2 to n1\n00:56 n1 decided to move b from n2 to n1
+    00:56 n1 start of a done`
   expect(await firstLines([musterJournal(log)])).toMatch(/^What: .{0,60}decided to move a from n1 to n2/)
+})
+
+test('an instance is recovered by a start on a node that is known only by its id', async () => {
+  const lines = [
+    'on alpha, db does not run any more',
+    'decided to recover db:0 from alpha to gamma: it has failed',
+    'stop of db done',
+    'decided to start db:1 on gamma',
+    'start of db done',
+  ]
+  const log = lines.map((line, i) => `2027-01-01T10:00:0${i}.000Z node ${i < 4 ? 1 : 3}: ${line}`).join('\n')
+  expect(await firstLines([log])).toMatch(/Over: +Yes, as of 10:00:04: db was started on node 3/)
 })

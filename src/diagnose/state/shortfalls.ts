@@ -86,7 +86,7 @@ function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): S
   const isInstance = isOfInstance(shortfall, state)
   let [chosen, node]: [Fact | undefined, string] = [undefined, shortfall.first.node]
   for (const fact of later) {
-    if (isInstance && fact.node !== node) continue
+    if (isInstance && !mayBeOn(node, fact, state)) continue
     const effect = (isDecision(fact) ? effectOfDecision : effectOfResult)(fact, shortfall, chosen, state)
     if (effect === 'voids') return undefined
     if (effect === 'ends') return { ...shortfall, chosen, end: fact }
@@ -96,6 +96,13 @@ function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): S
     }
   }
   return { ...shortfall, chosen }
+}
+
+/** Without syslog, Muster's results have the id of a node and its decisions the name. An excerpt may lack the line that connects them. */
+function mayBeOn(node: string, fact: Fact, state: State): boolean {
+  if (fact.node === node || fact.program !== 'muster') return fact.node === node
+  const [name, another] = [node, fact.node].filter(one => !/^node \d+$/.test(one))
+  return name !== undefined && another === undefined && !state.reaches(name, fact.at)
 }
 
 function isOfInstance({ resource, action }: Shortfall, state: State): boolean {
