@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Host } from '../../lab/hosts/host.ts'
+import type { ExpectedVerdict } from '../../lab/recheck.ts'
 import { failover, faults, tool } from '../failovers/faults.ts'
 import type { Cluster } from '../services/cluster.ts'
 
@@ -106,6 +107,23 @@ export const plays: Readonly<Record<string, (c: Cluster) => Promise<void>>> = {
 export const onFail: Readonly<Record<string, string>> = {
   'standby-by-failure': 'standby',
   'blocked-by-failure': 'block',
+}
+
+const unfenced: ExpectedVerdict = {
+  verdict: 'rejected',
+  cause: /once does not hold/,
+  because: 'both partitions run resources without fencing and quorum',
+}
+
+/** The plays whose traces must not be accepted. */
+export const verdicts: Readonly<Record<string, ExpectedVerdict>> = {
+  'split-brain': unfenced,
+  'split-brain-then-healed': unfenced,
+  'blocked-on-two-nodes': {
+    verdict: 'rejected',
+    cause: /runsOnce does not hold/,
+    because: 'the database is started by hand on a second node',
+  },
 }
 
 async function split(c: Cluster): Promise<void> {

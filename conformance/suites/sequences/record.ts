@@ -8,7 +8,7 @@ import { assertRechecked } from '../../lab/recheck.ts'
 import { configuration } from '../failovers/faults.ts'
 import { logging, save, withSyslog } from '../failovers/record.ts'
 import { Cluster } from '../services/cluster.ts'
-import { onFail, plays } from './plays.ts'
+import { onFail, plays, verdicts } from './plays.ts'
 
 /** The forms in which Pacemaker's last status is saved. */
 export const statuses: Readonly<Record<string, readonly string[]>> = {
@@ -34,6 +34,6 @@ export async function record(name: string, stack: Stack, folder: string): Promis
   } finally {
     await lab.close()
   }
-  assertRechecked(await recheckCluster(lab.hosts))
+  assertRechecked(await recheckCluster(lab.hosts, verdicts[name]))
   rmSync(lab.folder, { recursive: true })
 }
