@@ -64,7 +64,7 @@ mutant MigrationAbortsForReload of Controller on ReloadAfterMigration {
 
 /// The end of a demotion with a reload due aborts the transition.
 mutant DemotionAbortsForReload of Controller on ReloadAfterDemotion {
-  change `then ReplanAfterActions(reason) else ReplanAtOnce(reason)` to `then ReplanAtOnce(reason) else ReplanAtOnce(reason)`
+  change `gateProtocol then ReplanAfterActions(reason)` to `gateProtocol then ReplanAtOnce(reason)`
   caught by runsToItsEnd
 }
 
