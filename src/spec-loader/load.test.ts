@@ -1,4 +1,7 @@
-import { describe, expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { checkParsed } from '../lang/check-parsed.ts'
 import { bareTexts } from '../lang/elaborate/hash.ts'
 import { parse } from '../lang/parse.ts'
@@ -25,6 +28,16 @@ describe('the specs of a few models', () => {
       expect(sources.length).toBeLessThan(whole.sources.length)
     },
   )
+  test('warn of a function that nothing calls, but not of one that a model of another file calls', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'muster-load-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const machine = 'machine Lamp {\n  fn isLit(): bool = true\n  fn isHot(): bool = true\n}\nstack Room = Lamp\n'
+    const model = (name, claim) => `model ${name} {\n  nodes lamps: 1 of Room\n  always fine: ${claim}\n}\n`
+    writeFileSync(path.join(folder, 'lamp.mu'), machine + model('Plain', 'true'))
+    writeFileSync(path.join(folder, 'lit.mu'), `use lamp: Room\n${model('Lit', '1.isLit')}`)
+    const { diagnostics } = await loadModels(['Plain'], folder)
+    expect(diagnostics.map(one => one.message)).toEqual(['`isHot` is never called'])
+  })
   test('an example is found by name, also beside another model, and is no part of the shipped specs', async () => {
     const { diagnostics, sources } = await loadModels(['Paxos', 'TwoPhase3'])
     expect(diagnostics).toEqual([])

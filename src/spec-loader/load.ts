@@ -79,10 +79,16 @@ export async function loadUsed(folder: string, ...from: readonly Source[]): Prom
 
 async function loadClosure(folder: string, all: readonly Source[], roots: readonly Source[]): Promise<Specs> {
   const specs = await loadSources(withLibrary(closure(all, roots), folder))
-  const leavesModels = all.some(one => !specs.sources.includes(one) && /^[ \t]*(model|scenario)\s/m.test(one.text))
-  // The warning "happens in no model" is valid for the folder's files only if all its models were loaded.
-  const needsAllModels = ({ code, file }: Diagnostic) => code === 'MU085' && all.some(one => one.file === file)
-  return leavesModels ? { ...specs, diagnostics: specs.diagnostics.filter(one => !needsAllModels(one)) } : specs
+  const leftOut = all.filter(one => !specs.sources.includes(one) && /^[ \t]*(model|scenario)\s/m.test(one.text))
+  const isDoubtful = (warning: Diagnostic) =>
+    all.some(one => one.file === warning.file) && leftOut.some(one => mayRefute(one, warning))
+  return { ...specs, diagnostics: specs.diagnostics.filter(one => !isDoubtful(one)) }
+}
+
+/** Whether the models of a file that was not loaded may use what a warning calls unused. */
+function mayRefute({ text }: Source, { code, message }: Diagnostic): boolean {
+  const uncalled = /^`(\w+)` is never called$/.exec(message)?.[1]
+  return code === 'MU085' || (uncalled !== undefined && new RegExp(`\\.${uncalled}\\b`).test(text))
 }
 
 /** Loads files from any folder, with the modules that they use from the project of the first. */
