@@ -158,6 +158,7 @@ export const machines: Readonly<Record<string, () => Promise<AnyMachine>>> = {
   ConfigKept: () => import('./ticket/models/config-replication.ts').then(one => one.ConfigKept),
   BoothdUpdates: () => import('./ticket/models/convergence.ts').then(one => one.BoothdUpdates),
   JoiningNode: () => import('./ticket/models/grant-search.ts').then(one => one.JoiningNode),
+  FloatingStart: () => import('./ticket/models/grant-search.ts').then(one => one.FloatingStart),
   Rival: () => import('./ticket/models/latency.ts').then(one => one.Rival),
   Forger: () => import('./ticket/models/registry-assumptions.ts').then(one => one.Forger),
   SiteNode: () => import('./ticket/models/registry-assumptions.ts').then(one => one.SiteNode),

@@ -87,7 +87,7 @@ export type ClusterSurveyed = Rec & {
 }
 
 /**
- * From the host, once, at the start of a floating member, with the first survey that is `synchronized`.
+ * From the host, once, at the start of a floating member, with the first survey that `allowsTakeOver`.
  * (spec/ticket/site-status.mu:30)
  */
 export type TakeOver = Rec & {
@@ -154,6 +154,14 @@ const Resume$ = maker<Resume>('kind', 'term', 'revoked', 'revoking', 'validFor',
 /** Longer than any lease. `Ticket` shortens it to `expire`. */
 export const unknownLease: number = 3600000000
 
+/**
+ * A floating member reads its site's grant only once, so it starts when its node knows what the other members know.
+ * (spec/ticket/site-status.mu:33)
+ */
+export function allowsTakeOver(survey: ClusterSurvey): boolean {
+  return survey.synchronized
+}
+
 export interface SiteSurveyConfig {
   readonly manual: boolean
   /**
@@ -197,7 +205,7 @@ function react(name: string): Reaction<SiteSurveyWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/site-status.mu:45 */
+/** spec/ticket/site-status.mu:48 */
 function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurveyed): void {
   const { state } = x
   if (survey === null) {
@@ -222,7 +230,7 @@ function onClusterSurveyed(x: SiteSurveyWork, { survey, shutdown }: ClusterSurve
 
 /**
  * The member's own grant ends the search. Otherwise a survey in progress could bring that grant back after a revoke.
- * (spec/ticket/site-status.mu:58)
+ * (spec/ticket/site-status.mu:61)
  */
 function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   const { state } = x
@@ -231,7 +239,7 @@ function onWriteTicket(x: SiteSurveyWork, { granted }: WriteTicket): void {
   }
 }
 
-/** spec/ticket/site-status.mu:62 */
+/** spec/ticket/site-status.mu:65 */
 function onTakeOver(x: SiteSurveyWork, { survey, settings: settings2 }: TakeOver): void {
   const { config } = x
   const validFor: number = given(
@@ -266,11 +274,11 @@ const settings: Settings<SiteSurveyConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 50, column: 14, text: 'searching and it.synchronized and canRun(it.partition)', reason: 'the node may have missed a grant or a revoke' },
-  /* 1 */ { kind: 'assign', file, line: 52, column: 9, text: 'searching := it.grant == None and not it.partition.configured subset it.partition.members', field: 'searching' },
-  /* 2 */ { kind: 'if', file, line: 53, column: 12, text: 'it.grant != None' },
-  /* 3 */ { kind: 'if', file, line: 59, column: 8, text: 'granted' },
-  /* 4 */ { kind: 'assign', file, line: 59, column: 18, text: 'searching := false', field: 'searching' },
+  /* 0 */ { kind: 'when', file, line: 53, column: 14, text: 'searching and it.synchronized and canRun(it.partition)', reason: 'the node may have missed a grant or a revoke' },
+  /* 1 */ { kind: 'assign', file, line: 55, column: 9, text: 'searching := it.grant == None and not it.partition.configured subset it.partition.members', field: 'searching' },
+  /* 2 */ { kind: 'if', file, line: 56, column: 12, text: 'it.grant != None' },
+  /* 3 */ { kind: 'if', file, line: 62, column: 8, text: 'granted' },
+  /* 4 */ { kind: 'assign', file, line: 62, column: 18, text: 'searching := false', field: 'searching' },
 ]
 
 const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
@@ -282,7 +290,7 @@ const rules: Rules<SiteSurveyConfig, SiteSurveyState> = {
   draft: (before, write) => produce<SiteSurveyState, Open<SiteSurveyState>>(before, write),
 }
 
-/** spec/ticket/site-status.mu:35 */
+/** spec/ticket/site-status.mu:38 */
 export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   hears: ClusterSurveyed | WriteTicket | TakeOver,
   emits: PartitionIs | GrantFound | Restore | Resume,
@@ -291,7 +299,7 @@ export const SiteSurvey: Machine<SiteSurveyConfig, SiteSurveyState, {
   kind: 'machine',
   name: 'SiteSurvey',
   module: 'ticket/site-status',
-  hash: '9e9fb84227758420cbf68b55afd9fb9cab7c27fcf74be4b6062a104bb1dcca49',
+  hash: 'd61775da29faaeaa80e2c30d9e8437e16a7b084272096159e0ff47b9bd8d4bb0',
   config: settings.fields,
   phases: [],
   state: rules.state,

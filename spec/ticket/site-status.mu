@@ -26,8 +26,11 @@ type StoredSettings = {
 
 /// From the host; `None` if the cluster does not answer. `shutdown` is then the record that its node has left, if any.
 signal ClusterSurveyed(survey: ClusterSurvey?, shutdown: Shutdown? = None)
-/// From the host, once, at the start of a floating member, with the first survey that is `synchronized`.
+/// From the host, once, at the start of a floating member, with the first survey that `allowsTakeOver`.
 signal TakeOver(survey: ClusterSurvey, settings: StoredSettings)
+
+/// A floating member reads its site's grant only once, so it starts when its node knows what the other members know.
+fn allowsTakeOver(survey: ClusterSurvey): bool = survey.synchronized
 
 /// Longer than any lease. `Ticket` shortens it to `expire`.
 const unknownLease: duration = 1_000h

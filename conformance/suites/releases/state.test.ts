@@ -175,8 +175,8 @@ describe('the state folders of 0.5.0', () => {
   test('give the verdict of the recheck, and how far it reaches', () => {
     expect(parseRecheck(readFileSync(verdictFile(at('0.5.0/cluster/node-1'), 'node'), 'utf8'))).toMatchObject({
       latest: 'accepted',
-      until: 1_798_823_274_218.7,
-      cursor: { bytes: 37_679 },
+      until: 1_798_831_109_320.1,
+      cursor: { bytes: 36_471 },
     })
   })
 })

@@ -41,9 +41,9 @@ const runs: Readonly<Record<string, readonly Run[]>> = {
     { name: 'a ticket that is written to a node', files: /shop$/, events: 312 },
   ],
   '0.5.0': [
-    { name: 'a failover', files: /^node-/, events: 2093, byCommand: true },
-    { name: 'a ticket that is granted and revoked', files: /spare$/, events: 51, byCommand: true },
-    { name: 'a ticket that is written to a node', files: /shop$/, events: 100, byCommand: true },
+    { name: 'a failover', files: /^node-/, events: 1999, byCommand: true },
+    { name: 'a ticket that is granted and revoked', files: /spare$/, events: 53, byCommand: true },
+    { name: 'a ticket that is written to a node', files: /shop$/, events: 112, byCommand: true },
   ],
 }
 
@@ -95,9 +95,9 @@ describe.each(Object.entries(runs))('the traces of %s', (release, recorded) => {
 })
 
 test.each([
-  { what: 'the stores of the nodes', names: ['cluster/node-1', 'cluster/node-2'], events: 2081 },
-  { what: 'the stores of the ticket members', names: [1, 2, 3].map(id => `cluster/booth-${id}`), events: 98 },
-  { what: 'a report', names: ['report.tar.gz'], events: 2081 },
+  { what: 'the stores of the nodes', names: ['cluster/node-1', 'cluster/node-2'], events: 1987 },
+  { what: 'the stores of the ticket members', names: [1, 2, 3].map(id => `cluster/booth-${id}`), events: 110 },
+  { what: 'a report', names: ['report.tar.gz'], events: 1987 },
 ])('the recordings of 0.5.0 are accepted from $what', async ({ names, events }) => {
   const { status, stdout } = await muster(
     'conform',

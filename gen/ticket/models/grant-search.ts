@@ -3,7 +3,7 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { emptySet, has, size, union } from '../../../src/core/ops.ts'
+import { emptyMap, emptySet, has, size, union } from '../../../src/core/ops.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
   type Reaction,
@@ -17,16 +17,20 @@ import {
 import { type SortedSet, maker, same, setOf } from '../../../src/core/value.ts'
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import type { Partition } from '../../ticket/candidacy.ts'
-import { type GrantFound, GrantFoundShape } from '../../ticket/messages.ts'
+import { type GrantFound, GrantFoundShape, type Resume, ResumeShape } from '../../ticket/messages.ts'
 import {
   type ClusterGrant,
   type ClusterSurvey,
   type ClusterSurveyed,
   ClusterSurveyedShape,
+  type StoredSettings,
+  type TakeOver,
+  TakeOverShape,
+  allowsTakeOver,
 } from '../../ticket/site-status.ts'
 
 /**
- * A member without state looks for a manual grant while its node joins the cluster. Its surveys may see any moment of that.
+ * A member without state reads its site's grant while its node joins the cluster. Its surveys may see any moment of that.
  */
 
 const file = 'spec/ticket/models/grant-search.mu'
@@ -37,6 +41,16 @@ const Partition$ = maker<Partition>('members', 'configured', 'quorate', 'fencing
 const ClusterGrant$ = maker<ClusterGrant>('remaining')
 const ClusterSurvey$ = maker<ClusterSurvey>('partition', 'grant', 'synchronized')
 const ClusterSurveyed$ = maker<ClusterSurveyed>('kind', 'survey', 'shutdown')
+const StoredSettings$ = maker<StoredSettings>(
+  'bid',
+  'attributes',
+  'revoked',
+  'revoking',
+  'inUse',
+  'lastOwned',
+  'granted',
+)
+const TakeOver$ = maker<TakeOver>('kind', 'survey', 'settings')
 
 export interface JoiningNodeConfig {
   readonly granted: boolean
@@ -60,7 +74,7 @@ const progress: Named = progress$({ kind: 'progress' })
 const poll: Named = poll$({ kind: 'poll' })
 
 /** The state before `start`. */
-function fresh(): JoiningNodeState {
+function freshOfJoiningNode(): JoiningNodeState {
   return {
     ring: setOf<NodeId>([1]),
     exchanged: emptySet<NodeId>(),
@@ -70,7 +84,7 @@ function fresh(): JoiningNodeState {
 }
 
 /** A state to write to. */
-function copy(state: JoiningNodeState): Open<JoiningNodeState> {
+function copyOfJoiningNode(state: JoiningNodeState): Open<JoiningNodeState> {
   return {
     ring: state.ring,
     exchanged: state.exchanged,
@@ -80,7 +94,7 @@ function copy(state: JoiningNodeState): Open<JoiningNodeState> {
 }
 
 /** Which handler takes an input of this name, or why none does. */
-function react(name: string): Reaction<JoiningNodeWork> {
+function reactOfJoiningNode(name: string): Reaction<JoiningNodeWork> {
   return match<string, Reaction<JoiningNodeWork>>(name)
     .with('start', () => x => onStart(x))
     .with('progress', () => x => onProgress(x))
@@ -89,13 +103,13 @@ function react(name: string): Reaction<JoiningNodeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/ticket/models/grant-search.mu:22 */
+/** spec/ticket/models/grant-search.mu:23 */
 function onStart(x: JoiningNodeWork): void {
   x.arm(progress, 1000)
   x.arm(poll, 1000)
 }
 
-/** spec/ticket/models/grant-search.mu:26 */
+/** spec/ticket/models/grant-search.mu:27 */
 function onProgress(x: JoiningNodeWork): void {
   const { state } = x
   if (x.asked(0, !same(state.exchanged, state.ring))) {
@@ -108,7 +122,7 @@ function onProgress(x: JoiningNodeWork): void {
   }
 }
 
-/** spec/ticket/models/grant-search.mu:34 */
+/** spec/ticket/models/grant-search.mu:35 */
 function onPoll(x: JoiningNodeWork): void {
   const { config, state } = x
   const partition = Partition$({
@@ -128,13 +142,13 @@ function onPoll(x: JoiningNodeWork): void {
   x.arm(poll, 1000)
 }
 
-/** spec/ticket/models/grant-search.mu:40 */
+/** spec/ticket/models/grant-search.mu:41 */
 function onGrantFound(x: JoiningNodeWork): void {
   const { state } = x
   state.found = x.wrote(4, true)
 }
 
-const settings: Settings<JoiningNodeConfig> = {
+const settingsOfJoiningNode: Settings<JoiningNodeConfig> = {
   fields: [
     { name: 'granted', shape: { kind: 'bool' }, optional: false },
     { name: 'witness', shape: { kind: 'node' }, optional: false },
@@ -143,28 +157,28 @@ const settings: Settings<JoiningNodeConfig> = {
   requires: [],
 }
 
-const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 27, column: 8, text: 'exchanged != ring' },
-  /* 1 */ { kind: 'assign', file, line: 28, column: 7, text: 'exchanged := ring', field: 'exchanged' },
-  /* 2 */ { kind: 'assign', file, line: 30, column: 7, text: 'ring := ring + (if 2 in ring then { 3 } else { 2 })', field: 'ring' },
-  /* 3 */ { kind: 'if', file, line: 32, column: 8, text: 'size(exchanged) < 3' },
-  /* 4 */ { kind: 'assign', file, line: 40, column: 19, text: 'found := true', field: 'found' },
+const sitesOfJoiningNode: readonly Site[] = [
+  /* 0 */ { kind: 'if', file, line: 28, column: 8, text: 'exchanged != ring' },
+  /* 1 */ { kind: 'assign', file, line: 29, column: 7, text: 'exchanged := ring', field: 'exchanged' },
+  /* 2 */ { kind: 'assign', file, line: 31, column: 7, text: 'ring := ring + (if 2 in ring then { 3 } else { 2 })', field: 'ring' },
+  /* 3 */ { kind: 'if', file, line: 33, column: 8, text: 'size(exchanged) < 3' },
+  /* 4 */ { kind: 'assign', file, line: 41, column: 19, text: 'found := true', field: 'found' },
 ]
 
-const rules: Rules<JoiningNodeConfig, JoiningNodeState> = {
+const rulesOfJoiningNode: Rules<JoiningNodeConfig, JoiningNodeState> = {
   state: [
     { name: 'ring', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'exchanged', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'found', shape: { kind: 'bool' }, durable: false },
   ],
-  fresh,
-  react,
+  fresh: freshOfJoiningNode,
+  react: reactOfJoiningNode,
   draft: (before, write) => produce<JoiningNodeState, Open<JoiningNodeState>>(before, write),
 }
 
 /**
  * Node 1 of three. Only `witness` knows whether the ticket is `granted`. The others have missed the last grant or revoke.
- * (spec/ticket/models/grant-search.mu:8)
+ * (spec/ticket/models/grant-search.mu:9)
  */
 export const JoiningNode: Machine<JoiningNodeConfig, JoiningNodeState, {
   hears: GrantFound,
@@ -174,10 +188,10 @@ export const JoiningNode: Machine<JoiningNodeConfig, JoiningNodeState, {
   kind: 'machine',
   name: 'JoiningNode',
   module: 'ticket/models/grant-search',
-  hash: '4ecd4e0289b8e796cb2d0efc857957309021368de21f7d8ec51957fb1907aad0',
-  config: settings.fields,
+  hash: 'e7ff22550e0c6a2d40d6b57fdaaa770004bf03cad5e091e0f4bc7fdaa7bd8491',
+  config: settingsOfJoiningNode.fields,
   phases: [],
-  state: rules.state,
+  state: rulesOfJoiningNode.state,
   timers: [
     { kind: 'record', name: 'progress', tag: true, fields: [] },
     { kind: 'record', name: 'poll', tag: true, fields: [] },
@@ -186,10 +200,133 @@ export const JoiningNode: Machine<JoiningNodeConfig, JoiningNodeState, {
   hears: [GrantFoundShape],
   sends: [],
   emits: [ClusterSurveyedShape],
-  sites,
-  rules,
-  configure: (self, given) => configure(settings, self, given),
-  initial: (context, kept) => firstState(rules, context, kept),
-  step: (context, state, input, watch) => takeStep(rules, context, state, input, watch),
-  quick: quickStep(rules, copy),
+  sites: sitesOfJoiningNode,
+  rules: rulesOfJoiningNode,
+  configure: (self, given) => configure(settingsOfJoiningNode, self, given),
+  initial: (context, kept) => firstState(rulesOfJoiningNode, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfJoiningNode, context, state, input, watch),
+  quick: quickStep(rulesOfJoiningNode, copyOfJoiningNode),
+}
+
+export interface FloatingStartConfig {}
+
+export interface FloatingStartState {
+  /** The members at the takeover. */
+  readonly among: SortedSet<NodeId>
+  readonly inherited: boolean
+  readonly armed: SortedSet<Named>
+}
+
+type FloatingStartGiven = Given<FloatingStartConfig>
+type FloatingStartReading = Reading<FloatingStartConfig, FloatingStartState>
+type FloatingStartWork = Work<FloatingStartConfig, FloatingStartState>
+
+/** The state before `start`. */
+function freshOfFloatingStart(): FloatingStartState {
+  return {
+    among: emptySet<NodeId>(),
+    inherited: false,
+    armed: emptySet(),
+  }
+}
+
+/** A state to write to. */
+function copyOfFloatingStart(state: FloatingStartState): Open<FloatingStartState> {
+  return {
+    among: state.among,
+    inherited: state.inherited,
+    armed: state.armed,
+  }
+}
+
+/** Which handler takes an input of this name, or why none does. */
+function reactOfFloatingStart(name: string): Reaction<FloatingStartWork> {
+  return match<string, Reaction<FloatingStartWork>>(name)
+    .with('start', () => () => {})
+    .with('ClusterSurveyed', () => (x, { body }) => onClusterSurveyed(x, body as ClusterSurveyed))
+    .with('Resume', () => (x, { body }) => onResume(x, body as Resume))
+    .otherwise(() => ignoring('not handled here'))
+}
+
+/** spec/ticket/models/grant-search.mu:70 */
+function onClusterSurveyed(x: FloatingStartWork, { survey }: ClusterSurveyed): void {
+  const { state } = x
+  matched: {
+    if (survey !== null) {
+      if (x.asked(0, size(state.among) === 0 && survey.partition.quorate && allowsTakeOver(survey))) {
+        state.among = x.wrote(1, survey.partition.members)
+        const settings = StoredSettings$({
+          bid: null,
+          attributes: emptyMap<string, string>(),
+          revoked: null,
+          revoking: false,
+          inUse: false,
+          lastOwned: null,
+          granted: false,
+        })
+        x.emit(TakeOver$({ kind: 'TakeOver', survey, settings }))
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
+}
+
+/** spec/ticket/models/grant-search.mu:77 */
+function onResume(x: FloatingStartWork, { validFor }: Resume): void {
+  const { state } = x
+  state.inherited = x.wrote(2, validFor > 0)
+}
+
+const settingsOfFloatingStart: Settings<FloatingStartConfig> = {
+  fields: [],
+  defaults: {},
+  requires: [],
+}
+
+const sitesOfFloatingStart: readonly Site[] = [
+  /* 0 */ { kind: 'where', file, line: 71, column: 31, text: 'among == {} and it.partition.quorate and allowsTakeOver(it)' },
+  /* 1 */ { kind: 'assign', file, line: 72, column: 7, text: 'among := it.partition.members', field: 'among' },
+  /* 2 */ { kind: 'assign', file, line: 77, column: 25, text: 'inherited := validFor > 0s', field: 'inherited' },
+]
+
+const rulesOfFloatingStart: Rules<FloatingStartConfig, FloatingStartState> = {
+  state: [
+    { name: 'among', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'inherited', shape: { kind: 'bool' }, durable: false },
+  ],
+  fresh: freshOfFloatingStart,
+  react: reactOfFloatingStart,
+  draft: (before, write) => produce<FloatingStartState, Open<FloatingStartState>>(before, write),
+}
+
+/**
+ * The host of a floating member, which the cluster may start in any quorate ring.
+ * (spec/ticket/models/grant-search.mu:64)
+ */
+export const FloatingStart: Machine<FloatingStartConfig, FloatingStartState, {
+  hears: ClusterSurveyed | Resume,
+  emits: TakeOver,
+  messages: never,
+}> = {
+  kind: 'machine',
+  name: 'FloatingStart',
+  module: 'ticket/models/grant-search',
+  hash: '11cc9bd4be95f3f27a44344c6c1a23490850e4b4eca4fb71a643365ccf4f068c',
+  config: settingsOfFloatingStart.fields,
+  phases: [],
+  state: rulesOfFloatingStart.state,
+  timers: [],
+  receives: [],
+  hears: [ClusterSurveyedShape, ResumeShape],
+  sends: [],
+  emits: [TakeOverShape],
+  sites: sitesOfFloatingStart,
+  rules: rulesOfFloatingStart,
+  configure: (self, given) => configure(settingsOfFloatingStart, self, given),
+  initial: (context, kept) => firstState(rulesOfFloatingStart, context, kept),
+  step: (context, state, input, watch) => takeStep(rulesOfFloatingStart, context, state, input, watch),
+  quick: quickStep(rulesOfFloatingStart, copyOfFloatingStart),
 }

@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '4712aafccf8b41c5e68b4a098b21f076147cb7306abeefe0f9b199e162ed5339',
+  hash: '408cbb9402f4464adf8a7fea398b9d49d331fe42efdafaf4adce79a7fcc246f3',
   config: settings.fields,
   phases: [],
   state: rules.state,

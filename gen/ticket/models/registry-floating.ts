@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '2814e2516d454ee5785a0c0430990efaffebea5d95f7db2bd169c68a9c7afb1c',
+  hash: '183d59e7d9a809ffb94d4c4d66d8aabdb888758dd5b87f5c8e71d2a657b30083',
   config: settings.fields,
   phases: [],
   state: rules.state,

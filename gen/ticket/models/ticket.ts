@@ -83,7 +83,7 @@ export const Operator: Machine<OperatorConfig, OperatorState, { hears: never, em
   kind: 'machine',
   name: 'Operator',
   module: 'ticket/models/ticket',
-  hash: '3834d00dd35ecb8c23b999d334cbb646c3e4470d60c47d30cef291cb537dcecc',
+  hash: 'd7d162cd9ed7d56a30cf405a94a5de3f393b6045eb0ee9a2ab994c4343a2b142',
   config: settings.fields,
   phases: [],
   state: rules.state,

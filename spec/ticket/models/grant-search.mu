@@ -1,8 +1,9 @@
-/// A member without state looks for a manual grant while its node joins the cluster. Its surveys may see any moment of that.
+/// A member without state reads its site's grant while its node joins the cluster. Its surveys may see any moment of that.
 
 use ticket/candidacy: Partition
-use ticket/messages: GrantFound
-use ticket/site-status: ClusterGrant, ClusterSurvey, ClusterSurveyed, SiteSurvey
+use ticket/messages: GrantFound, Resume
+use ticket/site-status: ClusterGrant, ClusterSurvey, ClusterSurveyed, SiteSurvey, StoredSettings, TakeOver,
+  allowsTakeOver
 
 /// Node 1 of three. Only `witness` knows whether the ticket is `granted`. The others have missed the last grant or revoke.
 machine JoiningNode {
@@ -57,4 +58,33 @@ model GrantSearch {
 /// Revocations are stored, so each quorum has a witness.
 model RevokedGrantSearch of GrantSearch {
   nodes member { JoiningNode { granted: false, witness: 2 } }
+}
+
+/// The host of a floating member, which the cluster may start in any quorate ring.
+machine FloatingStart {
+  state {
+    /// The members at the takeover.
+    among: set<Node> = {}
+    inherited: bool = false
+  }
+  on ClusterSurveyed(survey) {
+    if survey is Some(it) and among == {} and it.partition.quorate and allowsTakeOver(it) {
+      among := it.partition.members
+      let settings = StoredSettings(None, {}, None, revoking: false, inUse: false, lastOwned: None, granted: false)
+      emit TakeOver(survey: it, settings: settings)
+    }
+  }
+  on Resume(validFor) { inherited := validFor > 0s }
+}
+
+stack InheritingMember = SiteSurvey, JoiningNode, FloatingStart
+
+/// A floating member inherits a grant that any member of the ring knows of.
+model GrantTakeOver {
+  nodes member: 1 of InheritingMember { JoiningNode { granted: true, witness: 3 } }
+  fair strong timers
+  always inheritsTruly: forall n in member: 3 in n.among implies n.inherited
+  always eventually takesOver: 1.among != {}
+  sometimes inherits: 1.inherited
+  expect holds
 }

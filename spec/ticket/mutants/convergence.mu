@@ -6,7 +6,7 @@ use ticket/candidacy: Candidacy
 use ticket/cib-writer: TicketWriter
 use ticket/manual: ManualTicket
 use ticket/site-status: SiteSurvey
-use ticket/models/grant-search: GrantSearch, RevokedGrantSearch
+use ticket/models/grant-search: FloatingStart, GrantSearch, GrantTakeOver, RevokedGrantSearch
 use ticket/models/site-outages: OutageInMaintenance, OutageMemberRestarts, OutageSiteShutDown, OutageAfterReboot,
   OutageEverywhere
 use ticket/models/convergence: ConvergesAfterMissedRevoke, ConvergesAfterMissedGrant, ConvergesAfterSiteMissedGrant,
@@ -96,4 +96,10 @@ mutant SearchesBeforeExchange of SiteSurvey on GrantSearch, RevokedGrantSearch {
 mutant SearchEndsWithQuorum of SiteSurvey on GrantSearch {
   change `not it.partition.configured subset it.partition.members` to `false`
   caught by concludesTruly
+}
+
+/// A floating member starts while its node exchanges the tickets with a new member.
+mutant TakesOverBeforeExchange of FloatingStart on GrantTakeOver {
+  change `= survey.synchronized` to `= survey.partition.quorate`
+  caught by inheritsTruly
 }

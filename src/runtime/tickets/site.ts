@@ -1,4 +1,4 @@
-import type { ClusterSurvey, TakeOver } from '../../../gen/ticket/site-status.ts'
+import { allowsTakeOver, type ClusterSurvey, type TakeOver } from '../../../gen/ticket/site-status.ts'
 import { mapOf, rec } from '../../core/value.ts'
 import type { Assembly, ServedHost } from '../daemon/daemon.ts'
 import { type Clock, every } from '../host/clock.ts'
@@ -26,7 +26,7 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
   const survey = (): Promise<Survey> =>
     cib().survey?.() ?? Promise.reject(new Error('it is neither a Muster node nor crm_ticket beside cibadmin'))
   const first = floating
-    ? await whenSynchronized(survey, clock).catch((error: Error) => {
+    ? await surveyForTakeOver(survey, clock).catch((error: Error) => {
         throw new Error(`--floating cannot read the cluster: ${error.message}`)
       })
     : undefined
@@ -98,9 +98,9 @@ export async function watchSite(daemon: Assembly, cib: () => Cib, floating: bool
 }
 
 /** The timeout of the member's start bounds the wait. */
-async function whenSynchronized(survey: () => Promise<Survey>, clock: Clock): Promise<Survey> {
+async function surveyForTakeOver(survey: () => Promise<Survey>, clock: Clock): Promise<Survey> {
   let found = await survey()
-  while (found.synchronized === false) {
+  while (!allowsTakeOver(clusterSurvey(found, null))) {
     await new Promise<void>(resolve => clock.after(retryMs, resolve))
     found = await survey()
   }
@@ -112,8 +112,12 @@ function needsSurvey(host: ServedHost): boolean {
   return survey.searching || candidacy.bid !== null || candidacy.unavailable
 }
 
-function surveyFor(ticket: string, { partition, grants, synchronized = true }: Survey): ClusterSurvey {
-  const grant = Object.hasOwn(grants, ticket) ? rec({ remaining: grants[ticket] ?? null }) : null
+function surveyFor(ticket: string, found: Survey): ClusterSurvey {
+  const { grants } = found
+  return clusterSurvey(found, Object.hasOwn(grants, ticket) ? rec({ remaining: grants[ticket] ?? null }) : null)
+}
+
+function clusterSurvey({ partition, synchronized = true }: Survey, grant: ClusterSurvey['grant']): ClusterSurvey {
   return rec({ partition, grant, synchronized })
 }
 
