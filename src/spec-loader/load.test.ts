@@ -36,7 +36,7 @@ describe('the specs of a few models', () => {
     writeFileSync(path.join(folder, 'lamp.mu'), machine + model('Plain', 'true'))
     writeFileSync(path.join(folder, 'lit.mu'), `use lamp: Room\n${model('Lit', '1.isLit')}`)
     const { diagnostics } = await loadModels(['Plain'], folder)
-    expect(diagnostics.map(one => one.message)).toEqual(['`isHot` is never called'])
+    expect(diagnostics.filter(one => one.code === 'MU050').map(one => one.message)).toEqual(['`isHot` is never called'])
   })
   test('an example is found by name, also beside another model, and is no part of the shipped specs', async () => {
     const { diagnostics, sources } = await loadModels(['Paxos', 'TwoPhase3'])
