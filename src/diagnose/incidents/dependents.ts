@@ -52,7 +52,11 @@ export function interruptionsOf(period: Period, state: State): Interruptions {
     (one.resource === first.resource || !failed.has(one.resource)) &&
     (one.end?.at ?? Infinity) >= end.at - second
   const all = shortfallsFrom(changesIn(state, isBackLate ? end.at - skew : first.at, end.at), state, belongs)
-  const owed = all.filter(one => belongs(one) && servesClients(one, state))
+  // If several instances have failed, the start of one says nothing of the others.
+  const nodes = new Set(period.facts.flatMap(({ action, node }) => (action === 'monitor' ? node : [])))
+  const hasFailedToo = (one: Shortfall) =>
+    nodes.size > 1 && one.resource === first.resource && nodes.has(one.first.node)
+  const owed = all.filter(one => belongs(one) && (servesClients(one, state) || hasFailedToo(one)))
   const isLate = isBackLate || (owed.some(one => one.end && one.end.at >= loss) && lacksLog(period.last, state))
   // Within a second, the lines of another host may be in any order.
   const isSequel = (one: Fact) =>

@@ -176,3 +176,16 @@ test('an instance is recovered by a start on a node that is known only by its id
   const log = lines.map((line, i) => `2027-01-01T10:00:0${i}.000Z node ${i < 4 ? 1 : 3}: ${line}`).join('\n')
   expect(await firstLines([log])).toMatch(/Over: +Yes, as of 10:00:04: db was started on node 3/)
 })
+
+test('two instances need two starts on such nodes', async () => {
+  const lines = [
+    '0.000Z node 1: on beta, db does not run any more',
+    '0.000Z node 1: on gamma, db does not run any more',
+    '1.000Z node 1: decided to recover db:0 on beta: it has failed',
+    '1.000Z node 1: decided to recover db:1 on gamma: it has failed',
+    '4.000Z node 3: start of db done',
+    '7.000Z node 2: start of db done',
+  ].map(line => `2027-01-01T10:00:0${line}`)
+  expect(await firstLines([lines.slice(0, -1).join('\n')])).not.toMatch(/Over: +Yes/)
+  expect(await firstLines([lines.join('\n')])).toMatch(/Over: +Yes, as of 10:00:07/)
+})

@@ -85,11 +85,17 @@ function followed(first: Fact, state: State, until: number): Shortfall | undefin
 function resolved(shortfall: Shortfall, later: readonly Fact[], state: State): Shortfall | undefined {
   const isInstance = isOfInstance(shortfall, state)
   let [chosen, node]: [Fact | undefined, string] = [undefined, shortfall.first.node]
+  const started = new Set<string>()
   for (const fact of later) {
     if (isInstance && !mayBeOn(node, fact, state)) continue
     const effect = (isDecision(fact) ? effectOfDecision : effectOfResult)(fact, shortfall, chosen, state)
     if (effect === 'voids') return undefined
-    if (effect === 'ends') return { ...shortfall, chosen, end: fact }
+    if (effect === 'ends') {
+      started.add(fact.node)
+      // A start on an unnamed node may be that of another instance, so all of those have to start.
+      if (!isInstance || fact.node === node || started.size >= candidatesFor(fact, chosen ?? shortfall.first, state))
+        return { ...shortfall, chosen, end: fact }
+    }
     if (effect === 'redirects') {
       chosen = /^(?:Stop|Demote)$/.test(fact.action ?? '') ? undefined : fact
       node = targetOf(fact)
@@ -103,6 +109,13 @@ function mayBeOn(node: string, fact: Fact, state: State): boolean {
   if (fact.node === node || fact.program !== 'muster') return fact.node === node
   const [name, another] = [node, fact.node].filter(one => !/^node \d+$/.test(one))
   return name !== undefined && another === undefined && !state.reaches(name, fact.at)
+}
+
+/** Counts the nodes that a result may be from, among those that were to start an instance since a decision. */
+function candidatesFor(result: Fact, decision: Fact, state: State): number {
+  const plans = state.all('planned', { resource: result.resource }, decision.at - second, result.at)
+  const targets = plans.filter(one => actionOf(one) === 'start' && one.action !== 'Stop').map(targetOf)
+  return new Set(targets.filter(node => mayBeOn(node, result, state))).size
 }
 
 function isOfInstance({ resource, action }: Shortfall, state: State): boolean {
