@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../src/core/machine.ts'
 import { get, given, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
-import { type List, type SortedSet, setOf } from '../../../src/core/value.ts'
+import { List, type SortedSet, setOf } from '../../../src/core/value.ts'
 import type { Cluster } from '../../cluster/messages.ts'
 import { migratable } from '../../cluster/migration.ts'
 import { type Own, runs } from '../../cluster/outcomes.ts'
@@ -24,24 +24,22 @@ const { itemAt } = partialOps(file)
 export function alone(own: Own, cib: Cib): SortedSet<string> {
   return without(
     setOf<string>(
-      own.histories.items.filter(h => runs(h.outcomes) && !isPrecaution(h.outcomes) && isSingle(h.name, cib)).map(
-        h => h.name
-      ),
+      own.histories.items.filter(h => isShownRunning(h.outcomes) && isSingle(h.name, cib)).map(h => h.name),
     ),
     migratable(cib),
   )
 }
 
 /**
- * Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
+ * A pending or failed stop shows nothing: it may be a precaution after a failed probe or an injected failure, on a node where the
+ * resource never ran. `RecordedActivity` remembers a resource that did run until its stop succeeds.
  * (spec/cluster/models/whole-nodes.mu:22)
  */
-export function isPrecaution(outcomes: List<Outcome>): boolean {
-  return outcomes.items.some(o => o.latest && o.task === 'monitor' && o.interval === 0) &&
-    outcomes.items.some(o2 => o2.task === 'stop' && o2.status === -1)
+export function isShownRunning(entries: List<Outcome>): boolean {
+  return runs(new List<Outcome>(entries.items.filter(o => o.task !== 'stop')))
 }
 
-/** spec/cluster/models/whole-nodes.mu:25 */
+/** spec/cluster/models/whole-nodes.mu:23 */
 export function isSingle(name2: string, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === name2 &&
@@ -51,19 +49,19 @@ export function isSingle(name2: string, cib: Cib): boolean {
         it =>
           it === null
             ? true
-            : itemAt(cib.resources, it, '31:20').sort === 'Group' && itemAt(cib.resources, it, '31:58').parent === null,
+            : itemAt(cib.resources, it, '29:20').sort === 'Group' && itemAt(cib.resources, it, '29:58').parent === null,
       )
   )
 }
 
 /**
  * Whether a member regards this node as cleanly down: it was fenced, or has shut down.
- * (spec/cluster/models/whole-nodes.mu:35)
+ * (spec/cluster/models/whole-nodes.mu:33)
  */
 export function isGone(cluster: Cluster, node: NodeId): boolean {
   const h = get(cluster.hosts, node)
   if (h === null) return false
-  const p = itemAt(cluster.cib.nodes, h, '37:20').peer
+  const p = itemAt(cluster.cib.nodes, h, '35:20').peer
   if (p === null) return false
   return p.online <= 0 && p.expected === 'down'
 }

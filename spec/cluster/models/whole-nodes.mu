@@ -16,12 +16,10 @@ use satellite/models/satellite: Bonds, Forwarded
 /// The resources that a node's own history shows as running, and that may run only once. The source of a live migration is stopped
 /// after the target has taken over, so only `RecordedActivity` checks a resource that can migrate.
 fn alone(own: NodeHistory, cib: Cib): set<text> =
-  { h.name for h in own.histories where runs(h.entries) and not isPrecaution(h.entries) and isSingle(h.name, cib) }
-    - migratable(cib)
-/// Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
-fn isPrecaution(outcomes: list<OpHistoryEntry>): bool =
-  (exists o in outcomes: o.isLastFailure and o.task == "monitor" and o.interval == 0)
-    and exists o in outcomes: o.task == "stop" and o.status == -1
+  { h.name for h in own.histories where isShownRunning(h.entries) and isSingle(h.name, cib) } - migratable(cib)
+/// A pending or failed stop shows nothing: it may be a precaution after a failed probe or an injected failure, on a node where the
+/// resource never ran. `RecordedActivity` remembers a resource that did run until its stop succeeds.
+fn isShownRunning(entries: list<OpHistoryEntry>): bool = runs([o for o in entries where o.task != "stop"])
 fn isSingle(name: text, cib: Cib): bool =
   exists r in cib.resources:
     r.name == name
