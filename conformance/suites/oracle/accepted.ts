@@ -124,12 +124,11 @@ export const accepted: readonly Accepted[] = [
     name: 'Pacemaker does not count the first result of an ignored monitor',
     covers: difference =>
       onlyCounts(difference, (key, ours, theirs) => {
-        const [, resource, host] = /^(\w+)#monitor_\d+ on (\w+)$/.exec(key) ?? []
-        const ignores = new RegExp(`<op id="${resource}-[^>]* on-fail="ignore"`)
+        const [, resource = '', host] = /^(\w+)#monitor_\d+ on (\w+)$/.exec(key) ?? []
         return (
           ours === theirs + 1 &&
           difference.ours.placement.get(`${resource} on ${host}`)?.includes('failed') === true &&
-          difference.scenario.resources.some(xml => ignores.test(xml))
+          hasOnFail(difference, resource, 'ignore')
         )
       }),
   },
@@ -143,6 +142,40 @@ export const accepted: readonly Accepted[] = [
         const isHealthy = ours.placement.get(key)?.includes('failed') === false
         return other === role || (isHealthy && (other === undefined || other === `${role} failed`))
       }),
+  },
+  {
+    name: 'Pacemaker reports an old failure again after a demotion',
+    covers: difference =>
+      onlyRoles(difference, 'Unpromoted', 'Unpromoted failed', key => {
+        const { actions, placement } = difference.theirs
+        return actions.get(key) === 'demote' && placement.get(key) === 'started'
+      }),
+  },
+  {
+    name: 'Pacemaker reports a reloaded instance as unpromoted in maintenance',
+    covers: difference =>
+      /maintenance/.test(difference.kind) &&
+      onlyRoles(
+        difference,
+        'Promoted',
+        'Unpromoted',
+        key =>
+          difference.theirs.placement.get(key) === 'promoted' &&
+          difference.scenario.steps.some(step => parameterChangedBy(step) === resourceOf(key)),
+      ),
+  },
+  {
+    name: 'Pacemaker keeps a resource stopped after the node of its failure is fenced',
+    covers: difference =>
+      difference.kind === 'node loss: extra start' &&
+      countsAlike(difference) &&
+      decided(difference, 'Fence ') &&
+      differingActions(difference).every(({ ours, theirs }) => /^start(?: promote)?$/.test(ours) && theirs === '') &&
+      differingActions(difference).some(
+        ({ resource }) =>
+          hasOnFail(difference, resource, 'stop') &&
+          ![...difference.theirs.failCounts.keys()].some(key => key.startsWith(`${resource}#`)),
+      ),
   },
   {
     name: 'Pacemaker acts on the failure of an unmanaged resource after its cleanup',
@@ -265,6 +298,18 @@ function onlyCounts(
       key !== undefined && holds(key, Number(ours.failCounts.get(key) ?? 0), Number(theirs.failCounts.get(key) ?? 0))
     )
   })
+}
+
+/** Whether nothing differs but these reported roles, and only of such instances. */
+function onlyRoles({ lines }: Difference, ours: string, theirs: string, holds: (key: string) => boolean): boolean {
+  return lines.every(line => {
+    const key = new RegExp(`^reported role of ([^:]+): Muster ${ours}; Pacemaker ${theirs}$`).exec(line)?.[1]
+    return key !== undefined && holds(key)
+  })
+}
+
+function hasOnFail({ scenario }: Difference, resource: string, policy: string): boolean {
+  return scenario.resources.some(xml => new RegExp(`<op id="${resource}-[^>]* on-fail="${policy}"`).test(xml))
 }
 
 function isRefused({ kind, ours }: Difference, kinds: RegExp, message: string): boolean {

@@ -2,7 +2,8 @@ import path from 'node:path'
 import type { Exit } from '../../lab/command.ts'
 import { compare, type Mismatch, type Observation } from './compare.ts'
 import { musterDriver, pacemakerDriver } from './driver.ts'
-import { loading, parameterChangedBy, type Scenario } from './scenario.ts'
+import { endsBefore } from './left-out.ts'
+import { isCloned, loading, parameterChangedBy, type Scenario } from './scenario.ts'
 import { Side } from './side.ts'
 
 export interface Difference extends Mismatch {
@@ -45,8 +46,10 @@ export class Pair {
     for (const [at, step] of [loading(scenario), ...scenario.steps].entries()) {
       // Pacemaker would leave the demoted instance with the old value, and a restart by Muster alone is never accepted.
       if (theirs.hasDemoted(parameterChangedBy(step) ?? '')) continue
-      // Only Muster probes a resource that is managed again, and may then stop what was started by hand.
-      if ((step.kind === 'manage' && latest && overlooksInstance(latest)) || !proceed()) break
+      const before = { ...scenario, steps: scenario.steps.slice(0, at - 1) }
+      if ((latest && endsBefore(step, before, latest)) || !proceed()) break
+      if (step.do === 'tamper' && step.change === 'start' && !isCloned(step.resource, scenario))
+        ours.expectSecondInstance()
       await Promise.all([ours.perform(step), theirs.perform(step)])
       const seen = await observe(quietMs)
       latest = seen[1]
@@ -78,10 +81,6 @@ export class Pair {
     await Promise.all(this.#sides.map(side => side.start()))
     return this.#sides
   }
-}
-
-function overlooksInstance({ placement, report }: Observation): boolean {
-  return [...placement].some(([key, state]) => state !== 'stopped' && !report?.roles.has(key))
 }
 
 /** Whether Pacemaker's tool was killed, or has changed a member's meta-attribute but not its group's. The configurations may then differ. */

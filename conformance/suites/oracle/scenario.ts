@@ -78,6 +78,15 @@ export function parameterChangedBy(step: Step): string | undefined {
   return step.do === 'command' && step.kind.includes('parameter') ? step.words[2] : undefined
 }
 
+/** The XML of the outermost resource that has this id or contains it. */
+export function treeOf(id: string | undefined, { resources }: Scenario): string | undefined {
+  return resources.find(xml => xml.includes(` id="${id}"`))
+}
+
+export function isCloned(id: string | undefined, scenario: Scenario): boolean {
+  return treeOf(id, scenario)?.startsWith('<clone') === true
+}
+
 export function stepText(step: Step): string {
   switch (step.do) {
     case 'command':

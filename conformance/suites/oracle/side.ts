@@ -39,6 +39,8 @@ export class Side {
   #activeAt = 0
   /** For each resource that was stopped by hand, its host. */
   readonly #stoppedOn = new Map<string, Host>()
+  /** When a resource that is not cloned was first started by hand. */
+  #startedByHandAt = Infinity
 
   constructor(folder: string, driver: Driver) {
     this.#lab = new Lab(folder, hostNames.length, { observed: false, release: driver.release })
@@ -62,13 +64,17 @@ export class Side {
     if (!(await this.#settle(500))) throw new Error(`${this.#driver.stack.name} does not start in ${this.#lab.folder}`)
   }
 
-  /** Returns the failures of the recheck of Muster's traces. */
-  close(): Promise<string[]> {
-    return closeAndRecheck(this.#lab)
+  /** Returns the failures of the recheck of Muster's traces. It rightly rejects a second instance that was started by hand. */
+  async close(): Promise<string[]> {
+    const failures = await closeAndRecheck(this.#lab)
+    const [, time = ''] = /^rejected at .*, (\S+Z): .*\n\s*runsOnce does not hold/m.exec(failures.join('\n')) ?? []
+    return Date.parse(time) >= this.#startedByHandAt ? [] : failures
   }
 
   /** Removes all faults and resources. Returns whether the cluster is as good as new. */
   async reset(): Promise<boolean> {
+    // A recheck ends at its first rejection, and would leave later plays unchecked.
+    if (this.#startedByHandAt < Infinity) return false
     const faults = path.join(this.#lab.folder, 'faults')
     rmSync(faults, { recursive: true, force: true })
     mkdirSync(faults)
@@ -107,6 +113,11 @@ export class Side {
     const placement = this.#placement()
     const failCounts = readFailCounts((await this.#tool(['cibadmin', '-Q', '-o', 'status'])).output)
     return { exit: this.#exit, report, off, actions, placement, failCounts, decisions: [...this.#decisions] }
+  }
+
+  /** Tells that a resource is about to be started by hand, although it may run only once. */
+  expectSecondInstance(): void {
+    this.#startedByHandAt = Math.min(this.#startedByHandAt, Date.now())
   }
 
   /** Whether the latest action of an instance of this primitive is a demotion. */

@@ -45,5 +45,5 @@ export function acceptedAs(
 
 function isSupply({ abilities, parameters }: Device): boolean {
   const isMarked = abilities.includes('automatic') || abilities.includes('target')
-  return abilities.includes('on') && !isMarked && (parameters.pcmk_reboot_action ?? parameters.action) !== 'off'
+  return abilities.includes('on') && !isMarked && parameters.pcmk_reboot_action !== 'off'
 }

@@ -59,7 +59,8 @@ export function drawDevices(seed: number): DeviceScenario {
 function drawDevice(r: Random, id: string): Device {
   const switching = r.pick(switchings)
   const queries = r.pick([['list', 'status'], ['list', 'status'], ['status'], []])
-  const declared = r.pick([['port'], ['plug'], ['port', 'plug'], ['port', 'nodeid'], []])
+  // Two rules of Pacemaker 2 that Muster keeps are not drawn: `port` for an agent that lacks it, and the parameter `action`.
+  const declared = r.pick([['port'], ['plug'], ['port', 'plug'], ['port', 'nodeid']])
   const knows = r.chance(0.9) ? `${member} ${absent}` : 'op1'
   const pcmk_host_map = `${member}:3;${absent}:4`
   const hosts = r.pick<Pairs>([
@@ -74,8 +75,7 @@ function drawDevice(r: Random, id: string): Device {
   ])
   const remapping = r.pick<Pairs>([
     { pcmk_reboot_action: 'off' },
-    { action: 'off' },
-    { action: 'cycle' },
+    { pcmk_reboot_action: 'cycle' },
     { pcmk_off_action: 'disable', pcmk_on_action: 'enable' },
     { pcmk_host_argument: 'slot' },
   ])
