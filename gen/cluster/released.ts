@@ -1,7 +1,8 @@
 // Written by `npm run gen` from spec/cluster/released.mu. Do not edit.
 
-import type { SortedMap } from '../../src/core/value.ts'
+import type { List, SortedMap } from '../../src/core/value.ts'
 import { type Step, withoutUnsafeRecoveries } from '../cluster/steps.ts'
+import type { Outcome } from '../policy/cib.ts'
 import type { Work_ } from '../policy/state.ts'
 
 /**
@@ -45,11 +46,20 @@ export const backOffProtocol: number = 8
 /** From this version on, a failure expires at the end of its `failure-timeout`, rather than at the next tick. */
 export const timelyExpiryProtocol: number = 8
 
-/** spec/cluster/released.mu:25 */
+/** spec/cluster/released.mu:26 */
 export function withoutDoubtfulStarts(
   steps: SortedMap<number, Step>,
   work: Work_,
   demoting: boolean,
 ): SortedMap<number, Step> {
   return work.options.policy === 'DemoteAll' && !demoting ? steps : withoutUnsafeRecoveries(steps, work)
+}
+
+/**
+ * Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
+ * (spec/cluster/released.mu:30)
+ */
+export function isPrecaution(outcomes: List<Outcome>): boolean {
+  return outcomes.items.some(o => o.latest && o.task === 'monitor' && o.interval === 0) &&
+    outcomes.items.some(o2 => o2.task === 'stop' && o2.status === -1)
 }

@@ -1,6 +1,7 @@
 /// Released names of the library that Muster itself does not use. spec/aliases.txt offers them in their former modules.
 
 use cluster/steps: Step, withoutUnsafeRecoveries
+use policy/cib: OpHistoryEntry
 use policy/state: SchedulerState
 
 /// From this version on, a recovery waits for a resource with the opposite ticket constraint.
@@ -24,3 +25,8 @@ const timelyExpiryProtocol: int = 8
 
 fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState, demoting: bool): map<int, Step> =
   if work.options.noQuorumPolicy == DemoteAll and not demoting then steps else withoutUnsafeRecoveries(steps, work)
+
+/// Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
+fn isPrecaution(outcomes: list<OpHistoryEntry>): bool =
+  (exists o in outcomes: o.isLastFailure and o.task == "monitor" and o.interval == 0)
+    and exists o in outcomes: o.task == "stop" and o.status == -1
