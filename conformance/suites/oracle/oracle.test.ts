@@ -6,6 +6,7 @@ import { packageRoot } from '../../../src/spec-loader/load.ts'
 import { accepted, acceptedAs } from './accepted.ts'
 import { compare, type Observation } from './compare.ts'
 import { drawScenario } from './draw.ts'
+import { endsBefore } from './left-out.ts'
 import type { Difference } from './pair.ts'
 import { cibText, type Scenario } from './scenario.ts'
 import { shrink } from './shrink.ts'
@@ -73,6 +74,74 @@ test('no rule accepts a stop, demotion or fencing by Muster alone, or a service 
   expect(isAccepted('crash', observation(), { ...observation({ 'p1 on op1': 'start stop' }), report: undefined })).toBe(
     false,
   )
+})
+
+const command = (kind, resource, ...words) => ({
+  kind,
+  do: 'command',
+  words: ['crm_resource', '-r', resource, ...words],
+})
+const played = (resources, ...steps) => ({ ...drawScenario(1), resources, steps })
+
+function reporting(role, state, actions = {}) {
+  const report = { online: [], changing: false, roles: new Map([['p1 on op1', role]]) }
+  return { ...observation(actions, { 'p1 on op1': state }), report }
+}
+
+test('a failure that only Pacemaker reports is accepted only for a healthy instance that was just demoted', () => {
+  const accepts = (state, actions) =>
+    isAccepted('ban', reporting('Unpromoted', state, actions), reporting('Unpromoted failed', state, actions))
+  expect(accepts('started', { 'p1 on op1': 'demote' })).toBe(true)
+  expect(accepts('started failed', { 'p1 on op1': 'demote' })).toBe(false)
+  expect(accepts('started', {})).toBe(false)
+})
+
+test('a promotion that only Muster reports is accepted only if it is real, in maintenance after a reload', () => {
+  const accepts = (step, state, changed) => {
+    const scenario = played([], command('reloadable parameter', changed))
+    return acceptedAs(difference(step, scenario, reporting('Promoted', state), reporting('Unpromoted', state)))
+  }
+  expect(accepts('maintenance-mode', 'promoted', 'p1')).toMatch(/reloaded instance/)
+  expect(accepts('maintenance-mode', 'started', 'p1')).toBeUndefined()
+  expect(accepts('maintenance-mode', 'promoted', 'p2')).toBeUndefined()
+  expect(accepts('ban', 'promoted', 'p1')).toBeUndefined()
+})
+
+test('a start despite on-fail=stop is accepted only after a fencing that has left no fail count', () => {
+  const accepts = (policy, decisions, counts) => {
+    const failCounts = new Map(counts)
+    const ours = { ...observation({ 'p1 on op1': 'start' }, { 'p1 on op1': 'started' }), failCounts }
+    const scenario = played([`<op id="p1-monitor" on-fail="${policy}"/>`])
+    return acceptedAs(difference('node loss', scenario, ours, { ...observation(), failCounts, decisions }))
+  }
+  expect(accepts('stop', ['Fence (reboot) op2'], [])).toMatch(/is fenced/)
+  expect(accepts('stop', ['Fence (reboot) op2'], [['p1#monitor_1000 on op3', '1']])).toBeUndefined()
+  expect(accepts('stop', [], [])).toBeUndefined()
+  expect(accepts('restart', ['Fence (reboot) op2'], [])).toBeUndefined()
+})
+
+test('a move ends a play only while another member of its group has a preference', () => {
+  const resources = ['<group id="g1"><primitive id="p1"/><primitive id="p2"/></group>', '<primitive id="p3"/>']
+  const move = id => command('move', id, '-N', 'op1')
+  const ends = (...steps) => endsBefore(move('p1'), played(resources, ...steps), observation())
+  expect(ends(move('p2'))).toBe(true)
+  expect(ends(move('p2'), command('clear', 'p2'))).toBe(false)
+  expect(ends(move('p1'), move('p3'))).toBe(false)
+})
+
+test('a new parameter ends a play only for a clone with a stopped, failed instance and a node in maintenance', () => {
+  const primitive = '<primitive id="p1"/>'
+  const clone = `<clone id="c1">${primitive}</clone>`
+  const [on, off] = [{ kind: 'node maintenance' }, { kind: 'end of node maintenance' }]
+  const ends = (xml, placement, ...steps) =>
+    endsBefore(command('parameter', 'p1'), played([xml], ...steps), {
+      ...observation({}, placement),
+      failCounts: new Map([['p1#start_0 on op1', '1']]),
+    })
+  expect(ends(clone, {}, on)).toBe(true)
+  expect(ends(clone, {}, on, off)).toBe(false)
+  expect(ends(clone, { 'p1 on op1': 'started' }, on)).toBe(false)
+  expect(ends(primitive, {}, on)).toBe(false)
 })
 
 test('shrinking leaves only the steps that the difference needs', async () => {
