@@ -189,3 +189,20 @@ test('two instances need two starts on such nodes', async () => {
   expect(await firstLines([lines.slice(0, -1).join('\n')])).not.toMatch(/Over: +Yes/)
   expect(await firstLines([lines.join('\n')])).toMatch(/Over: +Yes, as of 10:00:07/)
 })
+
+test('the failed starts of two instances are over only when both have started', async () => {
+  const lines = [
+    '1: decided to start db:0 on beta',
+    '1: decided to start db:1 on gamma',
+    '2: start of db failed with 1 (error)',
+    '3: start of db failed with 1 (error)',
+    '1: decided to recover db:0 on beta: it has failed',
+    '1: decided to recover db:1 on gamma: it has failed',
+    '2: stop of db done',
+    '3: stop of db done',
+    '2: start of db done',
+    '3: start of db done',
+  ].map((line, i) => `2027-01-01T10:00:0${i}.000Z node ${line}`)
+  expect(await firstLines([lines.slice(0, -1).join('\n')])).toMatch(/Over: +In part/)
+  expect(await firstLines([lines.join('\n')])).toMatch(/Over: +Yes, as of 10:00:09/)
+})
