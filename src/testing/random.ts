@@ -3,6 +3,9 @@
 /** MUSTER_SEED selects another seed. */
 export const seed = Number(process.env.MUSTER_SEED ?? 1)
 
+/** For a test that requires a rare case in its sample. The default seed is known to draw it, whereas another may not. */
+export const seedAndDefault: readonly number[] = [...new Set([seed, 1])]
+
 /** MUSTER_TIMES multiplies the number of runs. */
 const times = Number(process.env.MUSTER_TIMES ?? 1)
 

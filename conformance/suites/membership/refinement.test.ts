@@ -4,7 +4,7 @@ import { Parts } from '../../../src/explore/state/parts.ts'
 import { closedOf } from '../../../src/explore/testing/closed-of.ts'
 import type { TModel } from '../../../src/lang/typed.ts'
 import { linkMachines, loadSpecs, modelsOf } from '../../../src/spec-loader/load.ts'
-import { seed, thorough, usually } from '../../../src/testing/random.ts'
+import { seed, seedAndDefault, thorough, usually } from '../../../src/testing/random.ts'
 import { type Event, type History, violation } from './testing/accept.ts'
 import { allHistories, boundary, randomHistories } from './testing/histories.ts'
 
@@ -55,7 +55,9 @@ describe('the abstract membership has every history of Totem', () => {
   })
 
   test('of three members, in random walks', () => {
-    const all = randomHistories(model('BoundaryFaults'), program, machineOf, { seed, runs: usually(8), depth: 1000 })
+    const all = seedAndDefault.flatMap(seed =>
+      randomHistories(model('BoundaryFaults'), program, machineOf, { seed, runs: usually(8), depth: 1000 }),
+    )
     expect(violations(all)).toEqual([])
     const views = all.flatMap(one => [...one.values()].flatMap(events => events.filter(e => e.kind === 'view')))
     expect(views.filter(one => one.members.length === 3).length).toBeGreaterThan(0)

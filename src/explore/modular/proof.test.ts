@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { thorough, usually } from '../../testing/random.ts'
+import { seedAndDefault, thorough, usually } from '../../testing/random.ts'
 import { symmetryOf } from '../orbits/symmetry.ts'
 import { noLimits } from '../results/report.ts'
 import { explore } from '../search/search.ts'
@@ -27,22 +27,20 @@ describe('the thread-modular proof', () => {
       'partitions <= 2 crashes <= 1 reboots <= 1 restarts faults <= 2',
       'partitions <= 3',
     )
-    fc.assert(
-      fc.property(votersChoices, world, fc.integer({ min: 0, max: 2 }), (given, faults, abandoned) => {
-        const nodes = Math.min(given.turns || given.answers || abandoned > 1 ? 2 : 3, given.nodes)
-        const special = given.special && nodes > 2 && given.chooses === 'none'
-        const choice: Voters = { ...given, nodes, special }
-        const source = votersText({ ...choice, world: `${faults} abandoned <= ${abandoned}` })
-        const names = provedOf(source)
-        if (names.length === 0) return
-        let asked = 0
-        const limits = { ...noLimits, states: usually(1_000), enough: () => ++asked > usually(100) && 'effort' }
-        const found = explore(closedOf(source), limits, () => {}, names).findings.map(finding => finding.property)
-        expect(found.filter(one => names.includes(one) || one === 'breach')).toEqual([])
-        for (const name of names) proved[name] = (proved[name] ?? 0) + 1
-      }),
-      { numRuns: usually(2) },
-    )
+    const sound = fc.property(votersChoices, world, fc.integer({ min: 0, max: 2 }), (given, faults, abandoned) => {
+      const nodes = Math.min(given.turns || given.answers || abandoned > 1 ? 2 : 3, given.nodes)
+      const special = given.special && nodes > 2 && given.chooses === 'none'
+      const choice: Voters = { ...given, nodes, special }
+      const source = votersText({ ...choice, world: `${faults} abandoned <= ${abandoned}` })
+      const names = provedOf(source)
+      if (names.length === 0) return
+      let asked = 0
+      const limits = { ...noLimits, states: usually(1_000), enough: () => ++asked > usually(100) && 'effort' }
+      const found = explore(closedOf(source), limits, () => {}, names).findings.map(finding => finding.property)
+      expect(found.filter(one => names.includes(one) || one === 'breach')).toEqual([])
+      for (const name of names) proved[name] = (proved[name] ?? 0) + 1
+    })
+    for (const seed of seedAndDefault) fc.assert(sound, { seed, numRuns: usually(2) })
     expect(Object.keys(proved)).toEqual(expect.arrayContaining(thorough ? ['apart', 'calm', 'few'] : ['few']))
   })
 })
