@@ -21,6 +21,8 @@ import { installedConfigs, type ReportOptions } from './options.ts'
 import type { Member } from './tarball.ts'
 
 const defaults = '/etc/default/muster'
+/** This is longer than a daemon waits for its disk. */
+const tracesWaitMs = 15_000
 
 /** The files of this machine for a report. Only known files are taken, so no key is. What fails is added to `problems`. */
 export async function* localMembers(options: ReportOptions, problems: string[]): AsyncGenerator<Member> {
@@ -54,7 +56,7 @@ export async function* localMembers(options: ReportOptions, problems: string[]):
     const isWithheld = !cib && !options.traceSecrets && isBelowPacemaker(state)
     if (isWithheld)
       problems.push("the traces are left out, since they have Pacemaker's CIB in clear: --trace-secrets takes them")
-    const traces = isWithheld ? [] : [tracesOf(state, options), rechecksOf(state, conceal)]
+    const traces = isWithheld ? [] : [tracesOf(state, options, problems), rechecksOf(state, conceal)]
     for (const part of [statusOf(state, conceal), ...traces])
       for await (const { name, content } of attempt(state, part)) yield { name: `${folder}/${name}`, content }
   }
@@ -92,8 +94,12 @@ function* configOf(file: string): Generator<Member> {
   yield { name: isCorosync ? 'corosync.conf' : 'booth.conf', content: maskedConfig(text) }
 }
 
-function answerOf<T>(state: string, request: { readonly do: string; readonly status?: true }): Promise<T | Error> {
-  return ask(controlPath(state), request).catch(error => error)
+function answerOf<T>(
+  state: string,
+  request: { readonly do: string; readonly status?: true },
+  ms?: number,
+): Promise<T | Error> {
+  return ask(controlPath(state), request, ms).catch(error => error)
 }
 
 /** The live CIB with its status, or else the stored copy. One that cannot be parsed cannot be masked either. */
@@ -115,7 +121,11 @@ async function* statusOf(state: string, conceal: Conceal): AsyncGenerator<Member
   if (!(resources instanceof Error)) yield { name: 'status.txt', content: conceal(resourcesText(resources)) }
 }
 
-function* tracesOf(state: string, { since, until }: ReportOptions): Generator<Member> {
+/** A running daemon has its latest steps in memory, although its log and status already show them. */
+async function* tracesOf(state: string, { since, until }: ReportOptions, problems: string[]): AsyncGenerator<Member> {
+  const waited = await answerOf<{ readonly done: boolean }>(state, { do: 'traces-wait' }, tracesWaitMs)
+  if (!(waited instanceof Error) && !waited.done)
+    problems.push(`the traces in ${state} lack the latest steps, because the disk is too slow`)
   for (const name of foldersIn(storeFolder(state)))
     for (const file of segmentsOver(segmentsIn(path.join(storeFolder(state), name)), {
       since: since - leadInMs,

@@ -50,6 +50,7 @@ test('status, metrics and requests are those of its services', async () => {
   expect(await ask({ do: 'status' })).toEqual({ a: 1, b: 2 })
   expect(await ask({ do: 'heal' })).toBe('healed')
   expect(await ask({ do: 'reload' })).toEqual({ error: 'bad file' })
+  expect(await ask({ do: 'traces-wait' })).toEqual({ done: true })
   expect(await ask({ do: 'quorum' })).toEqual({ error: 'no quorum' })
 })
 

@@ -101,6 +101,7 @@ export async function startDaemon(
     ended: ended.promise,
   }
   const handlers: Handlers = {
+    ...traces.requests,
     status: () => daemon.status() as Json,
     reload: async request => {
       const error = services.some(one => one.reload) ? await daemon.reload() : unanswered(request)

@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { storeFolder } from '../../trace/segments.ts'
+import { awaitWithTimeout } from '../host/clock.ts'
 import { realFiles } from '../host/files.ts'
 import type { Log } from '../host/log.ts'
 import type { Ports } from '../host/ports.ts'
@@ -30,6 +31,7 @@ export interface Recorders extends Service {
   readonly open: (name: string | undefined, trace: string | undefined) => RecorderPorts
 }
 
+const writeTimeoutMs = 10_000
 const traceTime = (): number => performance.timeOrigin + performance.now()
 
 export function recorders(
@@ -64,6 +66,12 @@ export function recorders(
       const witness = (file || store) && files === realFiles ? new Witness() : undefined
       opened.push(file, store, witness)
       return { record: file?.record, rotate: file?.rotate, store, witness, traceTime }
+    },
+    requests: {
+      'traces-wait': async () => {
+        const written = Promise.all(stores.map(one => one.written()))
+        return { done: (await awaitWithTimeout(clock, writeTimeoutMs, written)) !== undefined }
+      },
     },
     status: verdicts.status,
     metrics: verdicts.metrics,

@@ -88,6 +88,29 @@ test('a disk that hangs costs bounded memory and a gap', async () => {
   expect(headers()).toContainEqual({ gap: 'the disk is too slow' })
 })
 
+test.each([
+  ['succeeds', () => 0, ['first']],
+  ['fails', () => Promise.reject(new Error('broken')), ['first', 'second']],
+])('a reader waits for the write of its events, also behind a slow write that %s', async (_, outcome, expected) => {
+  const { disk, store, step } = recording()
+  const [writes, ready] = [[], []]
+  disk.answer = () => new Promise(resolve => writes.push(resolve))
+  const end = async result => {
+    writes.shift()?.(result)
+    await new Promise(setImmediate)
+    return ready.toSorted()
+  }
+  await store.written()
+  for (const name of ['first', 'second']) {
+    await step(1, name)
+    void store.written().then(() => ready.push(name))
+  }
+  expect(ready).toEqual([])
+  expect(await end(outcome())).toEqual(expected)
+  await step(1)
+  expect(await end(0)).toEqual(['first', 'second'])
+})
+
 test.each(['ENOSPC', 'EIO'])('%s costs a gap', async code => {
   const { disk, step, headers } = recording()
   disk.answer = () => Promise.reject(Object.assign(new Error(), { code }))

@@ -43,6 +43,8 @@ export class TraceStore {
   #backlog = 0
   #writing: Promise<void> | undefined
   #cancelFlush: (() => void) | undefined
+  /** Each is called when the present batches have been written. */
+  readonly #waiters: (() => void)[] = []
   #syncedAt = -Infinity
   #segment: { readonly began: number; readonly clockStep: number; length: number; bytes: number } | undefined
   #headerLength = 0
@@ -85,6 +87,11 @@ export class TraceStore {
     this.#backlog += line.length + 1
     if (this.#segment) this.#segment.length += line.length
     this.#schedule()
+  }
+
+  /** Resolves when all events so far are in the files, or have become a gap. It causes no extra write. */
+  async written(): Promise<void> {
+    await (this.#batches.length === 0 ? this.#writing : new Promise<void>(resolve => this.#waiters.push(resolve)))
   }
 
   /** Writes the rest, unless the disk hangs. */
@@ -144,7 +151,7 @@ export class TraceStore {
 
   async #write(isLast: boolean): Promise<void> {
     const { files, clock } = this.#options
-    const [batches, segment] = [this.#batches.splice(0), this.#segment]
+    const [batches, waiters, segment] = [this.#batches.splice(0), this.#waiters.splice(0), this.#segment]
     try {
       for (const { header, text } of batches) {
         if (header) await files.begin(header.time).then(() => this.#compressHeader(header.pieces))
@@ -159,9 +166,12 @@ export class TraceStore {
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException
       this.#batches = []
+      waiters.push(...this.#waiters.splice(0))
       this.#backlog = 0
       this.#suspend(code === undefined ? message : `the disk reports ${code}`)
       await files.abandon().catch(() => undefined)
+    } finally {
+      for (const resolve of waiters) resolve()
     }
   }
 

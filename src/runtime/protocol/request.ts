@@ -28,6 +28,8 @@ export type Request =
   /** Reads the configuration and the keys again. */
   | { readonly do: 'reload' }
   | { readonly do: 'stop' }
+  /** Is answered when the trace store has written all earlier steps, or with `done: false` if the disk is too slow. */
+  | { readonly do: 'traces-wait' }
   | GroupRequest
   | ViewRequest
   | RequestOf<typeof declared>
@@ -152,6 +154,7 @@ const allowedFields: Readonly<Record<string, readonly string[]>> = {
   'resources-standby': ['do', 'node', 'on'],
   'resources-ticket': ['do', 'ticket', 'granted', 'until', 'standby'],
   'resources-confirm-fenced': ['do', 'node'],
+  'traces-wait': ['do'],
 }
 
 /** Parses one line. It never throws. */

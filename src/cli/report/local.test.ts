@@ -1,0 +1,37 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { controlPath, openControl } from '../../runtime/control/control.ts'
+import { recorders } from '../../runtime/daemon/recorders.ts'
+import { realSystem } from '../../runtime/daemon/system.ts'
+import { segmentText } from '../../trace/segments.ts'
+import { localMembers } from './local.ts'
+
+/** Collects from a daemon with two recordings, each of which gets an event when the status is asked for. */
+async function collect(requests = {}) {
+  const folder = mkdtempSync(path.join(tmpdir(), 'muster-local-'))
+  const traces = recorders({ folder, log: () => {}, storeLimit: 2 ** 20 }, realSystem)
+  const hosts = ['a', 'b'].map(name => traces.open(name, undefined))
+  function status() {
+    for (const { store, traceTime } of hosts) if (store.admits(traceTime(), () => ['header'])) store.append('latest')
+  }
+  const handlers = { ...traces.requests, status, ...requests }
+  const answer = request => handlers[request.do]?.() ?? { error: 'unknown' }
+  const control = await openControl(controlPath(folder), { answer, gone: () => {} })
+  onTestFinished(() => Promise.all([traces.close(), control.close()]).then(() => rmSync(folder, { recursive: true })))
+
+  const [texts, problems] = [[], []]
+  for await (const { name, content } of localMembers({ state: [folder], config: [], log: [], since: 0 }, problems))
+    if (name.endsWith('.gz')) texts.push(segmentText(content).toString())
+  return { texts, problems }
+}
+
+test('the traces of a running daemon have every step before its status', async () => {
+  expect(await collect()).toEqual({ texts: ['header\nlatest\n', 'header\nlatest\n'], problems: [] })
+})
+
+test('traces that the disk holds up are named as incomplete', async () => {
+  const { problems } = await collect({ 'traces-wait': () => ({ done: false }) })
+  expect(problems).toEqual([expect.stringContaining('lack the latest steps')])
+})
