@@ -32,12 +32,17 @@ export function parseSegmentName(file: string): SegmentName | undefined {
   return Number.isNaN(time) ? undefined : { number: Number(number), time }
 }
 
-/** The segments of one recording, oldest first. */
+/** The segments of one recording, oldest first. A folder that has been deleted has none. */
 export function segmentsIn(folder: string): string[] {
-  return readdirSync(folder)
-    .filter(parseSegmentName)
-    .sort()
-    .map(name => path.join(folder, name))
+  try {
+    return readdirSync(folder)
+      .filter(parseSegmentName)
+      .sort()
+      .map(name => path.join(folder, name))
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return []
+    throw error
+  }
 }
 
 /** Selects, from the sorted segments of one recording, those from the first to the last that may have events of the window. */

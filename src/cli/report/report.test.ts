@@ -8,6 +8,8 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { until } from '../../launch/until.ts'
 import { cli, muster } from '../../testing/muster.ts'
 import { segmentName, segmentsIn, segmentText } from '../../trace/segments.ts'
+import { advance } from '../recheck/advance.ts'
+import { Results } from '../recheck/results.ts'
 
 const folder = fs.mkdtempSync(path.join(tmpdir(), 'muster-report-test-'))
 const at = (...names) => path.join(folder, ...names)
@@ -164,6 +166,16 @@ describe('recheck', () => {
   test('continues after a damaged segment', async () => {
     store('damaged', ['not a segment', good()])
     expect(await recheck('damaged')).toMatchObject({ verdict: 'accepted', undetermined: { count: 1 } })
+  })
+
+  test.each(['before', 'during'])('leaves no verdict of a store that is deleted %s its check', async when => {
+    store(when, [good()])
+    const remove = () => fs.rmSync(at(when, 'traces'), { recursive: true })
+    if (when === 'before') remove()
+    const checked = advance(at(when, 'traces/node'), new Results(at(when), 'node'))
+    if (when === 'during') remove()
+    await checked
+    expect(fs.readdirSync(at(when))).toEqual([])
   })
 
   test('keeps bounded evidence until it is cleared, and checks the later records', async () => {
