@@ -9,14 +9,14 @@ import { segmentText } from '../../trace/segments.ts'
 import { localMembers } from './local.ts'
 
 /** Collects from a daemon with two recordings, each of which gets an event when the status is asked for. */
-async function collect(requests = {}) {
+async function collect(clock = realSystem.clock) {
   const folder = mkdtempSync(path.join(tmpdir(), 'muster-local-'))
-  const traces = recorders({ folder, log: () => {}, storeLimit: 2 ** 20 }, realSystem)
+  const traces = recorders({ folder, log: () => {}, storeLimit: 2 ** 20 }, { ...realSystem, clock })
   const hosts = ['a', 'b'].map(name => traces.open(name, undefined))
   function status() {
     for (const { store, traceTime } of hosts) if (store.admits(traceTime(), () => ['header'])) store.append('latest')
   }
-  const handlers = { ...traces.requests, status, ...requests }
+  const handlers = { ...traces.requests, status }
   const answer = request => handlers[request.do]?.() ?? { error: 'unknown' }
   const control = await openControl(controlPath(folder), { answer, gone: () => {} })
   onTestFinished(() => Promise.all([traces.close(), control.close()]).then(() => rmSync(folder, { recursive: true })))
@@ -31,7 +31,8 @@ test('the traces of a running daemon have every step before its status', async (
   expect(await collect()).toEqual({ texts: ['header\nlatest\n', 'header\nlatest\n'], problems: [] })
 })
 
-test('traces that the disk holds up are named as incomplete', async () => {
-  const { problems } = await collect({ 'traces-wait': () => ({ done: false }) })
+test('traces that are not written within ten seconds are named as incomplete', async () => {
+  const after = (ms, fire) => (ms === 10_000 ? realSystem.clock.after(0, fire) : () => {})
+  const { problems } = await collect({ ...realSystem.clock, after })
   expect(problems).toEqual([expect.stringContaining('lack the latest steps')])
 })
