@@ -4139,7 +4139,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '83285f3f36a4fd075e7ff02afb189a869915c3e20ff6815335e76eb9d6e6f04e',
+  hash: '3567b1d4c86bd148fd2c5ff5861786f18a32ebe83c4aade79851afc3ff079d5c',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

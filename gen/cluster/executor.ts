@@ -463,7 +463,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'da3ee32bb76556c1b4b97c4f9d30ae6cda4fbc5e81ce772f24db2037a496579d',
+  hash: '477e3f9dc653fd1fe2f1c4048cd6ce3b95b6059d662f60b8f326c3a75c1688bc',
   config: settings.fields,
   phases: [],
   state: rules.state,

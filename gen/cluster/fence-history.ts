@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '0b9216acc6b8624ec46ef694c08b9ad40a4b05f5fc7b471b543c56ec1968663a',
+  hash: '64c04c5373fbf398885c1e5e216e13e98eac4779e6842694d52ccace88d5455f',
   config: settings.fields,
   phases: [],
   state: rules.state,

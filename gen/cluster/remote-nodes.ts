@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: 'c5ed11ecec9a85e5145b8af1ce715dd7e25a11f35ba4e7de59132cb136d3f552',
+  hash: '89a35f104a23e5f2d3e47b9ebe893dba6002fb614ffa8ec1611f5dc0cf661c47',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'd330bdf15352a7c1a9d5464f0fbee2e608ec26f468b7d94e6f779ee61778c691',
+  hash: '8c24174d9d34b002e452343e2bdfd368fef01ba4d9f635b08b7cb20aac3e0b8e',
   config: settings.fields,
   phases: [],
   state: rules.state,

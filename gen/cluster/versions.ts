@@ -46,14 +46,14 @@ import {
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:39) */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:43) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:41 */
+/** spec/cluster/versions.mu:45 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -79,10 +79,10 @@ const Foreign$ = maker<Foreign>('version')
 const Incompatible$ = maker<Incompatible>('kind', 'node', 'version')
 
 /** Increment this whenever the messages or the decisions derived from them change. */
-export const protocolVersion: number = 9
+export const protocolVersion: number = 10
 
 /**
- * The version of the previous release. A rolling upgrade spans one release, so a ring with an older member does nothing.
+ * The version of the oldest release from which a rolling upgrade works. A ring with an older member does nothing.
  */
 export const oldestProtocol: number = 8
 
@@ -101,6 +101,12 @@ export const unfencingProtocol: number = 9
 
 /** From this version on, members agree on the name of each node, and set the state of another cluster aside. */
 export const identityProtocol: number = 9
+
+/** From this version on, the gate remembers the highest role that each instance may have. */
+export const rolesProtocol: number = 10
+
+/** From this version on, a node stops the resources of a lost ticket if it cannot be fenced for them. */
+export const deadManProtocol: number = 10
 
 /** The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number. */
 export const generation: number = 4
@@ -164,14 +170,14 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:50 */
+/** spec/cluster/versions.mu:54 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:54 */
+/** spec/cluster/versions.mu:58 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -179,7 +185,7 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:58 */
+/** spec/cluster/versions.mu:62 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
@@ -211,7 +217,7 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:69 */
+/** spec/cluster/versions.mu:73 */
 function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): void {
   if (!x.asked(8, msg.kind === 'Offers')) return x.refuse(8) // the message shows no older version
   if (msg.kind === 'Offers') {
@@ -221,7 +227,7 @@ function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): vo
   } else {}
 }
 
-/** spec/cluster/versions.mu:73 */
+/** spec/cluster/versions.mu:77 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -236,16 +242,16 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 74, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 75, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 51, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 52, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 60, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 5 */ { kind: 'where', file, line: 64, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 64, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 65, column: 40, text: 'group == unversionedGroup' },
-  /* 8 */ { kind: 'when', file, line: 70, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
-  /* 9 */ { kind: 'when', file, line: 70, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 0 */ { kind: 'when', file, line: 78, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 79, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 55, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 56, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 64, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 68, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 68, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 69, column: 40, text: 'group == unversionedGroup' },
+  /* 8 */ { kind: 'when', file, line: 74, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 9 */ { kind: 'when', file, line: 74, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -258,7 +264,7 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:43 */
+/** spec/cluster/versions.mu:47 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
   hears: Regular | SyncDone | Deliver | Announced,
   emits: Incompatible | Multicast,
@@ -267,7 +273,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '7fd418e58239c0b558f91e4e4b9b3fd0ca6bdd3266f64437dd9cda7ef1281530',
+  hash: '51b0aae1e581a9426ed97cb03fbc5cd618d2c9c2be73d0e2a10d72b332e9a55b',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -13,8 +13,8 @@ use totem/types: Deliver, Multicast, Regular, SyncDone
 use cluster/messages: Announced
 
 /// Increment this whenever the messages or the decisions derived from them change.
-const protocolVersion: int = 9
-/// The version of the previous release. A rolling upgrade spans one release, so a ring with an older member does nothing.
+const protocolVersion: int = 10
+/// The version of the oldest release from which a rolling upgrade works. A ring with an older member does nothing.
 const oldestProtocol: int = 8
 /// From this version on, activations pass the gate, members compare their plans, and a node pauses after failed promotions.
 const gateProtocol: int = 9
@@ -24,6 +24,10 @@ const offlineAttributesProtocol: int = 9
 const unfencingProtocol: int = 9
 /// From this version on, members agree on the name of each node, and set the state of another cluster aside.
 const identityProtocol: int = 9
+/// From this version on, the gate remembers the highest role that each instance may have.
+const rolesProtocol: int = 10
+/// From this version on, a node stops the resources of a lost ticket if it cannot be fenced for them.
+const deadManProtocol: int = 10
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

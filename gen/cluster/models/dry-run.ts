@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '4b595902d9ff1a97311a45a4ac5b585ba1da318f0bdf2d7ca4c7d2cf335972f6',
+  hash: '9a63adce1082b8520b2875dccb7d933bc43a323241836a5664aa0eb4873848ab',
   config: settings.fields,
   phases: [],
   state: rules.state,

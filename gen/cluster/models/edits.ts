@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '2aa0be77e0bb0c546fa39fc7ba2f36eabf96ccec89c28bbb67ee59da01c4977f',
+  hash: '9dca1a63f6b52bb397450746ed8808f13a42e9915e2b55c0220541babc4f3687',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'cae3469f26877f80f0dee4db716d0c5df6917b31fecea3173cc82ebe812fcd47',
+  hash: 'a787a7d6fa02e015e6fe0fc8814f5a30d5acabbcc4a34f24ce0e5d4c2ad62c71',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '5c1bb9b4b14cddafe21c8779e20d4f7e87378e9ba1b62fa2c8dbd2491f6ae2aa',
+  hash: 'bdf1ea1fb3aac163164b12f91be564e50b1c6b33b31c3d86a4902603b148cf0a',
   config: settings.fields,
   phases: [],
   state: rules.state,

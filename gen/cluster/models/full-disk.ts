@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'd5bd2267d49c9efa086603bd8941315d4abb7b5f79a2a4868e1162e3e469553c',
+  hash: 'd70d65ed71556923397272b5081d2866821d2bdee9c608eeff1d6461fb2bff63',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -554,7 +554,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'ba14c14119af14095fbf9fc4acbbeb7fac1c32faf83a484399e4f6681b8523ae',
+  hash: 'c120b5678ede59b15c87321986229f367aaf6d4c491ed93d8c5948c3608f5083',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: 'cd159ab1e216e8a7523e6062b63ac72de1781bdfc669eb63f68e7245792128b9',
+  hash: '7164f70eb6b68b4d4d42350c3b706257c696f333d158d8d88733d4ec8a6f67fa',
   config: settings.fields,
   phases: [],
   state: rules.state,

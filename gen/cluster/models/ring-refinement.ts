@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: '64caf9a68eeb7b3b201f136fd641fb1e76fcf317d9e840b6991468d58758e8c8',
+  hash: 'b7f88787dfe3ef4c04eb6752f6a56915579ebd31e0bee321c5ed1d8f6aef5cb8',
   config: settings.fields,
   phases: [],
   state: rules.state,

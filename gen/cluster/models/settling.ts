@@ -391,7 +391,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '29107bfac54ab0b05358347d9b8a4b2e302c48d143ae8c0e3360af3687481270',
+  hash: '630d0185027b50cdde2c0fd3082432de1e749408d1984640068cd3c50a8f7bb2',
   config: settings.fields,
   phases: [],
   state: rules.state,

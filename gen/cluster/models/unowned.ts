@@ -145,7 +145,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '00d6af1fbea53c1c3086b8f2f5046eb369621a6c037bb50c248e984a6ee6eae1',
+  hash: 'ce1e63fd743e6690c062e28d769a8d0ee6c4574d24511c290f2e43edfc4bcf6d',
   config: settings.fields,
   phases: [],
   state: rules.state,

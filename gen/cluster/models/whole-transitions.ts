@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: 'fe58f9e1bf0875a1ae1b599cd0a1c7a2094dd1e2eb90c67bba17f7e9552e96ea',
+  hash: 'b6e9eb704fbaf781d126d40e5202b54d09fa1ecd3a95d65b3214aed6541b5a1d',
   config: settings.fields,
   phases: [],
   state: rules.state,

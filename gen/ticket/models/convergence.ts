@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'bbe99690453c24fa42843e3712f343a170edc351a623224f6a696418f8c3490e',
+  hash: 'e7b1e10bce906eb91e1ad7b58edfbecb8a76aaf7f5f4985e9d7b0ee0e69fe0a9',
   config: settings.fields,
   phases: [],
   state: rules.state,

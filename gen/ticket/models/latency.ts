@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '408cbb9402f4464adf8a7fea398b9d49d331fe42efdafaf4adce79a7fcc246f3',
+  hash: '564135d13417062f25efbba66536bb91d32489392dff4059eaaf50e1f9fcf9ea',
   config: settings.fields,
   phases: [],
   state: rules.state,

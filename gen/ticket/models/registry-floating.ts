@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '183d59e7d9a809ffb94d4c4d66d8aabdb888758dd5b87f5c8e71d2a657b30083',
+  hash: '9af4750754b061c23aba7f1c6092dc465bfb568439a99a5320347590216b66f5',
   config: settings.fields,
   phases: [],
   state: rules.state,

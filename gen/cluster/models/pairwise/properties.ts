@@ -213,7 +213,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: 'b0b15e5cbeb846e317bfa3d5a8156efd658c51e26c73858a59d039035d5a7558',
+  hash: '1cd99765d9d12b3a0f540535b26a095b3812cfa143044bdb7038ec8f2eb3bcfd',
   config: settings.fields,
   phases: [],
   state: rules.state,
