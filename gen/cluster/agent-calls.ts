@@ -4,15 +4,30 @@ import { alter, among, get, keepPairs, merge } from '../../src/core/ops.ts'
 import type { EnumShape } from '../../src/core/shape.ts'
 import { type SortedMap, setOf } from '../../src/core/value.ts'
 import { type Job, isAdoptingProbe, isProbe } from '../cluster/outcomes.ts'
+import {
+  exitNotRunning,
+  exitOk,
+  showsWorking,
+  statusDone,
+  statusNotInstalled,
+  taskDemote,
+  taskExpect,
+  taskMigrateFrom,
+  taskMonitor,
+  taskNotify,
+  taskReloadAgent,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 
 /**
  * The agent and parameters with which a resource is active, and which calls must use them.
  *
  * The parameters may be secret, so the runtime holds the records: one in memory, and one on disk for the node's next incarnation, which
- * probes each recorded resource. These functions decide when a record changes. `status` and `code` are as in `cluster/outcomes`.
+ * probes each recorded resource. These functions decide when a record changes. `status` and `code` are as in `policy/ocf`.
  */
 
-/** `Remember` makes this call the resource's record. (spec/cluster/agent-calls.mu:9) */
+/** `Remember` makes this call the resource's record. (spec/cluster/agent-calls.mu:11) */
 export type RecordChange = 'Remember' | 'Forget' | 'Keep'
 
 export const RecordChangeShape: EnumShape = {
@@ -21,35 +36,35 @@ export const RecordChangeShape: EnumShape = {
   cases: [{ name: 'Remember', fields: [] }, { name: 'Forget', fields: [] }, { name: 'Keep', fields: [] }],
 }
 
-/** spec/cluster/agent-calls.mu:11 */
+/** spec/cluster/agent-calls.mu:13 */
 export function succeeded(status: number, code: number): boolean {
-  return status === 0 && code === 0
+  return status === statusDone && code === exitOk
 }
 
 /**
  * Whether a monitor has found the resource running or promoted, possibly degraded.
- * (spec/cluster/agent-calls.mu:14)
+ * (spec/cluster/agent-calls.mu:16)
  */
 export function foundActive(status: number, code: number): boolean {
-  return status === 0 && (code === 0 || code === 8 || code === 190 || code === 191)
+  return status === statusDone && showsWorking(code)
 }
 
 /**
  * Whether a task may leave the resource active with the parameters of its call, even if it fails. After `expect`, a migration may.
- * (spec/cluster/agent-calls.mu:17)
+ * (spec/cluster/agent-calls.mu:19)
  */
 export function activates(task: string): boolean {
-  return among<string>(task, 'start', 'expect', 'migrate_from')
+  return among<string>(task, taskStart, taskExpect, taskMigrateFrom)
 }
 
-/** spec/cluster/agent-calls.mu:19 */
+/** spec/cluster/agent-calls.mu:21 */
 export function isSuccessfulReload(task: string, status: number, code: number): boolean {
-  return task === 'reload-agent' && succeeded(status, code)
+  return task === taskReloadAgent && succeeded(status, code)
 }
 
 /**
  * The change of the record in memory after a call. A failed probe leaves open whether the resource is active, unless the agent is missing.
- * (spec/cluster/agent-calls.mu:22)
+ * (spec/cluster/agent-calls.mu:24)
  */
 export function activeRecordAfter(
   task: string,
@@ -58,18 +73,19 @@ export function activeRecordAfter(
   code: number,
   isRecorded: boolean,
 ): RecordChange {
-  const mayBeActive = foundActive(status, code) || !isRecorded && status !== 7 && code !== 7
+  const mayBeActive = foundActive(status, code) ||
+    !isRecorded && status !== statusNotInstalled && code !== exitNotRunning
   if (activates(task) ||
     isSuccessfulReload(task, status, code) ||
-    task === 'monitor' && interval === 0 && mayBeActive) {
+    task === taskMonitor && interval === 0 && mayBeActive) {
     return 'Remember'
   }
-  return task === 'stop' && succeeded(status, code) ? 'Forget' : 'Keep'
+  return task === taskStop && succeeded(status, code) ? 'Forget' : 'Keep'
 }
 
 /**
  * Fence devices do not outlive the daemon, and recurring operations change nothing.
- * (spec/cluster/agent-calls.mu:31)
+ * (spec/cluster/agent-calls.mu:36)
  */
 export function affectsInheritance(job: Job): boolean {
   return job.class !== 'stonith' && job.interval <= 0
@@ -77,7 +93,7 @@ export function affectsInheritance(job: Job): boolean {
 
 /**
  * The change of the record on disk before a call, since the daemon may die while the agent runs.
- * (spec/cluster/agent-calls.mu:34)
+ * (spec/cluster/agent-calls.mu:39)
  */
 export function inheritedRecordBefore(job: Job): RecordChange {
   return affectsInheritance(job) && activates(job.task) ? 'Remember' : 'Keep'
@@ -85,7 +101,7 @@ export function inheritedRecordBefore(job: Job): RecordChange {
 
 /**
  * The change of the record on disk after a call. `asRecorded`: the call had the record's agent and parameters. A probe with others
- * proves nothing about a resource that a migration may have brought. (spec/cluster/agent-calls.mu:39)
+ * proves nothing about a resource that a migration may have brought. (spec/cluster/agent-calls.mu:44)
  */
 export function inheritedRecordAfter(
   job: Job,
@@ -99,36 +115,37 @@ export function inheritedRecordAfter(
     : isProbe(job) && foundActive(status, code) && (!isRecorded || isAdoptingProbe(job) && !asRecorded) ||
         isSuccessfulReload(job.task, status, code)
         ? 'Remember'
-        : isProbe(job) && asRecorded && status === 0 && code === 7 || job.task === 'stop' && succeeded(status, code)
+        : isProbe(job) && asRecorded && status === statusDone && code === exitNotRunning ||
+            job.task === taskStop && succeeded(status, code)
             ? 'Forget'
             : 'Keep'
 }
 
 /**
  * Whether the result of a probe with the configured parameters is discarded, and the probe repeated with the recorded ones.
- * (spec/cluster/agent-calls.mu:49)
+ * (spec/cluster/agent-calls.mu:55)
  */
 export function repeatsAsRecorded(job: Job, status: number, code: number): boolean {
   return isAdoptingProbe(job) && !foundActive(status, code)
 }
 
-/** The probe by which the next incarnation looks for the job's resource. (spec/cluster/agent-calls.mu:52) */
+/** The probe by which the next incarnation looks for the job's resource. (spec/cluster/agent-calls.mu:58) */
 export function inheritedProbe(job: Job): Job {
-  return alter(job, { task: 'monitor', expected: 7 })
+  return alter(job, { task: taskMonitor, expected: exitNotRunning })
 }
 
 /**
  * Whether a job runs with the agent and parameters of the recorded call. If the configured agent has changed, only the old one can
- * demote and stop the resource. (spec/cluster/agent-calls.mu:56)
+ * demote and stop the resource. (spec/cluster/agent-calls.mu:62)
  */
 export function usesRecordedCall(job: Job, class2: string, provider: string, type2: string): boolean {
-  return job.task === 'stop' ||
-    (job.task === 'demote' || job.task === 'notify') && !hasAgent(job, class2, provider, type2)
+  return job.task === taskStop ||
+    (job.task === taskDemote || job.task === taskNotify) && !hasAgent(job, class2, provider, type2)
 }
 
 /**
  * Whether a job has the agent of a recorded call. Only then can their parameters be compared.
- * (spec/cluster/agent-calls.mu:60)
+ * (spec/cluster/agent-calls.mu:67)
  */
 export function hasAgent(job: Job, class2: string, provider: string, type2: string): boolean {
   return job.class === class2 && job.provider === provider && job.type === type2
@@ -136,7 +153,7 @@ export function hasAgent(job: Job, class2: string, provider: string, type2: stri
 
 /**
  * The parameters of such a job: the `recorded` ones, even if the CIB has changed. Of the `configured` ones, only those count that the
- * operation itself sets, and which therefore differ from the resource's. (spec/cluster/agent-calls.mu:65)
+ * operation itself sets, and which therefore differ from the resource's. (spec/cluster/agent-calls.mu:72)
  */
 export function recordedParameters(
   recorded: SortedMap<string, string>,

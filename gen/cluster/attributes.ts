@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'beea277e627686154b210ea75cede6cba58a6e854acf862aed82437d4ba3481b',
+  hash: 'e06be0c92e79a4dcefd451269e4b7c12679da59d3df637f13d202055cc5e7149',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

@@ -18,15 +18,14 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { mayRun, showsFailure } from '../cluster/history-entries.ts'
 import {
   type Instance,
   type Job,
   type Own,
   adoptingProbeFor,
   jobFor,
-  mayRun,
   nodeHistoryOf,
-  showsFailure,
   withoutFailures,
   withoutHistory,
 } from '../cluster/outcomes.ts'
@@ -34,6 +33,7 @@ import { isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { defaultOperationTimeout } from '../cluster/steps.ts'
 import type { Cib, Failures, History } from '../policy/cib.ts'
+import { taskMonitor } from '../policy/ocf.ts'
 import { unpackConfiguration } from '../policy/scheduler.ts'
 import { unpackHistory } from '../policy/unpack/history.ts'
 
@@ -51,7 +51,7 @@ const { itemAt, min, replaceAt } = partialOps(file)
 /**
  * A request for a cleanup. A field that is `None` selects everything. Unless `alone` is set, the request covers the whole group or clone
  * that contains the resource. With `refresh`, resources are probed again even where they have not failed. `task` and `interval` select
- * the failures of one operation. (spec/cluster/cleanup.mu:19)
+ * the failures of one operation. (spec/cluster/cleanup.mu:20)
  */
 export type CleanupRequest = Rec & {
   readonly resource: string | null
@@ -62,7 +62,7 @@ export type CleanupRequest = Rec & {
   readonly interval: number | null
 }
 
-/** spec/cluster/cleanup.mu:71 */
+/** spec/cluster/cleanup.mu:72 */
 export type Agent = Rec & {
   readonly resource: string
   readonly class: string
@@ -101,33 +101,33 @@ const Instance$ = maker<Instance>('name', 'number')
 
 /**
  * The resources that a cleanup covers, or `None` for all. The named one need not be configured any more.
- * (spec/cluster/cleanup.mu:29)
+ * (spec/cluster/cleanup.mu:30)
  */
 export function resourcesOf(cleanup: CleanupRequest, cib: Cib): SortedSet<string> | null {
   const name2 = cleanup.resource ?? ''
   const named = setOf<number>(
-    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '31:57').name === name2),
+    indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '32:57').name === name2),
   )
-  const roots = cleanup.alone ? named : setOf<number>(named.items.map(e2 => min(lineage(cib, e2), '32:50')))
+  const roots = cleanup.alone ? named : setOf<number>(named.items.map(e2 => min(lineage(cib, e2), '33:50')))
   const below = setOf<string>(
     indices(cib.resources).items.filter(e3 => meets(lineage(cib, e3), roots)).map(
-      e3 => itemAt(cib.resources, e3, '33:17').name
+      e3 => itemAt(cib.resources, e3, '34:17').name
     ),
   )
   return cleanup.resource === null ? null : union(below, setOf<string>([name2]))
 }
 
-/** spec/cluster/cleanup.mu:37 */
+/** spec/cluster/cleanup.mu:38 */
 export function selects(cleanup: CleanupRequest, task: string, interval: number): boolean {
   return (cleanup.task ?? task) === task && (cleanup.interval ?? interval) === interval
 }
 
-/** spec/cluster/cleanup.mu:39 */
+/** spec/cluster/cleanup.mu:40 */
 export function covers(names: SortedSet<string> | null, name2: string): boolean {
   return has(names ?? setOf<string>([name2]), name2)
 }
 
-/** spec/cluster/cleanup.mu:41 */
+/** spec/cluster/cleanup.mu:42 */
 export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet<string> | null): Own {
   return alter(own, {
     failures: new List<Failures>(
@@ -147,7 +147,7 @@ export function afterCleanup(own: Own, cleanup: CleanupRequest, names: SortedSet
 /**
  * The inactive resources that a change of the configuration manages again. No monitor has watched them, and an operator may have started
  * them by hand. The end of maintenance mode does not count, as in Pacemaker: the operator asks for a refresh.
- * (spec/cluster/cleanup.mu:55)
+ * (spec/cluster/cleanup.mu:56)
  */
 export function inactiveAndManagedAgain(before2: Cib, now: Cib): SortedSet<string> {
   const unmanaged = setOf<string>(
@@ -165,7 +165,7 @@ export function inactiveAndManagedAgain(before2: Cib, now: Cib): SortedSet<strin
 
 /**
  * Marks the histories that show these resources as stopped, so that they are probed again. Their failures stay.
- * (spec/cluster/cleanup.mu:63)
+ * (spec/cluster/cleanup.mu:64)
  */
 export function withStoppedInDoubt(own: Own, names: SortedSet<string>): Own {
   return alter(own, {
@@ -177,7 +177,7 @@ export function withStoppedInDoubt(own: Own, names: SortedSet<string>): Own {
 
 /**
  * The marked histories of a node whose resource is configured, with the same agent.
- * (spec/cluster/cleanup.mu:74)
+ * (spec/cluster/cleanup.mu:75)
  */
 export function markedAndConfigured(own: Own, cib: Cib): SortedSet<Instance> {
   const marked = new List<History>(own.histories.items.filter(h => h.cleanedUp))
@@ -188,14 +188,14 @@ export function markedAndConfigured(own: Own, cib: Cib): SortedSet<Instance> {
   return setOf<Instance>(marked.items.filter(h2 => has(agents, agentOf(h2))).map(h2 => instanceOf(h2)))
 }
 
-/** spec/cluster/cleanup.mu:80 */
+/** spec/cluster/cleanup.mu:81 */
 export function agentsIn(cib: Cib): SortedSet<Agent> {
   return setOf<Agent>(
     cib.resources.items.map(r => Agent$({ resource: r.name, class: r.class, provider: r.provider, type: r.type })),
   )
 }
 
-/** spec/cluster/cleanup.mu:82 */
+/** spec/cluster/cleanup.mu:83 */
 export function agentOf(h: History): Agent {
   return Agent$({ resource: h.name, class: h.class, provider: h.provider, type: h.type })
 }
@@ -204,7 +204,7 @@ export function agentOf(h: History): Agent {
  * For each online host, the inactive resources that the CIB now defines with another agent. Their histories and fail counts are deleted
  * before the scheduler runs. It would delete them too, but in a graph that already places the resources by those fail counts, and
  * starts them without a probe by the new agent. `NewAgentProbed` (cluster/models/settling) checks that.
- * (spec/cluster/cleanup.mu:87)
+ * (spec/cluster/cleanup.mu:88)
  */
 export function replacedAgents(cib: Cib): SortedMap<number, SortedSet<string>> {
   const agents = agentsIn(cib)
@@ -212,7 +212,7 @@ export function replacedAgents(cib: Cib): SortedMap<number, SortedSet<string>> {
   let replaced: SortedMap<number, SortedSet<string>> = emptyMap<number, SortedSet<string>>()
   for (const n of indices(cib.nodes).items) {
     const others = new List<History>(
-      nodeHistoryOf(itemAt(cib.nodes, n, '92:44')).histories.items.filter(
+      nodeHistoryOf(itemAt(cib.nodes, n, '93:44')).histories.items.filter(
         h => has(names, h.name) && !has(agents, agentOf(h))
       ),
     )
@@ -220,14 +220,14 @@ export function replacedAgents(cib: Cib): SortedMap<number, SortedSet<string>> {
       setOf<string>(others.items.map(h2 => h2.name)),
       setOf<string>(others.items.filter(h3 => mayRun(h3.outcomes)).map(h3 => h3.name)),
     )
-    if (size(inactive) !== 0 && isOnline(itemAt(cib.nodes, n, '94:36'))) {
+    if (size(inactive) !== 0 && isOnline(itemAt(cib.nodes, n, '95:36'))) {
       replaced = put(replaced, n, inactive)
     }
   }
   return replaced
 }
 
-/** spec/cluster/cleanup.mu:98 */
+/** spec/cluster/cleanup.mu:99 */
 export function withoutReplacedAgents(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const [n, names] of pairs(replacedAgents(cib2))) {
@@ -237,10 +237,10 @@ export function withoutReplacedAgents(cib: Cib): Cib {
           cib2.nodes,
           n,
           withNodeHistory(
-            itemAt(cib2.nodes, n, '101:39'),
-            withoutHistory(nodeHistoryOf(itemAt(cib2.nodes, n, '101:82')), name2),
+            itemAt(cib2.nodes, n, '102:39'),
+            withoutHistory(nodeHistoryOf(itemAt(cib2.nodes, n, '102:82')), name2),
           ),
-          '101:7',
+          '102:7',
         ),
       })
     }
@@ -248,7 +248,7 @@ export function withoutReplacedAgents(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/cleanup.mu:105 */
+/** spec/cluster/cleanup.mu:106 */
 export function instanceOf(h: History): Instance {
   return Instance$({ name: h.name, number: h.number })
 }
@@ -259,10 +259,10 @@ export function instanceOf(h: History): Instance {
  *
  * An operator may have restarted an unmanaged resource by hand to apply new parameters. Its probe therefore tries those first, and the
  * resource counts as running with them if they find it, as in Pacemaker. `RefreshedAfterRestartByHand` (cluster/models/settling) checks that.
- * (spec/cluster/cleanup.mu:112)
+ * (spec/cluster/cleanup.mu:113)
  */
 export function ownProbesDue(host: number, cib: Cib, pinned: SortedSet<string>): List<Job> {
-  const own = nodeHistoryOf(itemAt(cib.nodes, host, '113:27'))
+  const own = nodeHistoryOf(itemAt(cib.nodes, host, '114:27'))
   const configured = markedAndConfigured(own, cib)
   const due = new List<History>(
     own.histories.items.filter(
@@ -279,24 +279,24 @@ export function ownProbesDue(host: number, cib: Cib, pinned: SortedSet<string>):
     due.items.map(
       h3 => has(byHand, h3.name)
         ? adoptingProbeFor(h3, defaultOperationTimeout)
-        : jobFor(h3, 'monitor', defaultOperationTimeout)
+        : jobFor(h3, taskMonitor, defaultOperationTimeout)
     ),
   )
 }
 
-/** spec/cluster/cleanup.mu:130 */
+/** spec/cluster/cleanup.mu:131 */
 export function unmanagedOn(host: number, cib: Cib): SortedSet<string> {
   const work = unpackConfiguration(cib)
   return setOf<string>(
-    work.resources.items.filter(r => !r.managed || itemAt(work.hosts, host, '132:66').maintenance).map(r => r.name),
+    work.resources.items.filter(r => !r.managed || itemAt(work.hosts, host, '133:66').maintenance).map(r => r.name),
   )
 }
 
-/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:136) */
+/** The CIB without the marked histories that the scheduler has to probe. (spec/cluster/cleanup.mu:137) */
 export function withoutCleanedUp(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '138:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '139:29'))
     const hidden = markedAndConfigured(own, cib2)
     if (size(hidden) !== 0) {
       cib2 = alter(cib2, {
@@ -304,10 +304,10 @@ export function withoutCleanedUp(cib: Cib): Cib {
           cib2.nodes,
           n,
           withNodeHistory(
-            itemAt(cib2.nodes, n, '142:9'),
+            itemAt(cib2.nodes, n, '143:9'),
             alter(own, { histories: new List<History>(own.histories.items.filter(h => !has(hidden, instanceOf(h)))) }),
           ),
-          '141:7',
+          '142:7',
         ),
       })
     }
@@ -317,7 +317,7 @@ export function withoutCleanedUp(cib: Cib): Cib {
 
 /**
  * Whether a history that awaits its probe still has a failure. The scheduler sees that only after the probe, and may then clear it.
- * (spec/cluster/cleanup.mu:150)
+ * (spec/cluster/cleanup.mu:151)
  */
 export function hidesFailure(cib: Cib): boolean {
   return cib.nodes.items.some(

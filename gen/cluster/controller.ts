@@ -102,6 +102,7 @@ import {
   rememberOperation,
   rememberTransition,
 } from '../cluster/gate/memory.ts'
+import { isMonitorEntry, mayRun } from '../cluster/history-entries.ts'
 import {
   type AllKnowSatellites,
   AllKnowSatellitesShape,
@@ -234,10 +235,8 @@ import {
   emptyHistory,
   failed,
   isConfigured,
-  isMonitorEntry,
   isNewFailure,
   jobFor,
-  mayRun,
   mustRecord,
   nodeHistoryOf,
   outcomesOf,
@@ -318,6 +317,15 @@ import { isVacated, mayRunWithoutTicket, underDeadman, withoutTicket } from '../
 import { gateProtocol, identityProtocol, protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
 import type { Cib, History, Outcome } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
+import {
+  statusPending,
+  taskAsyncmon,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskNotify,
+  taskPromote,
+  taskStart,
+} from '../policy/ocf.ts'
 import { stopped } from '../policy/state.ts'
 import { optionsOf, usesUnfencing } from '../policy/unpack/options.ts'
 import { type Value, boolValue, durationValue, emptyContext, merged } from '../policy/values.ts'
@@ -1351,7 +1359,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
 
 /**
  * Records a local result and multicasts it. The replica changes only when the message is delivered.
- * (spec/cluster/controller/results.mu:104)
+ * (spec/cluster/controller/results.mu:105)
  */
 function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
@@ -1368,7 +1376,7 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
 
 /**
  * Fencing a member ends the ring, so the `Fenced` message may be lost. The result is therefore also saved for the next report.
- * (spec/cluster/controller/results.mu:120)
+ * (spec/cluster/controller/results.mu:121)
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
@@ -1416,7 +1424,7 @@ function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
 
-/** spec/cluster/controller/requests.mu:18 */
+/** spec/cluster/controller/requests.mu:19 */
 function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   const { state } = x
   matched: {
@@ -1435,7 +1443,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
         failResource(
           x,
           resource,
-          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:24:9'),
+          valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:25:9'),
         )
         break matched
       }
@@ -1481,7 +1489,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
   }
 }
 
-/** spec/cluster/controller/requests.mu:83 */
+/** spec/cluster/controller/requests.mu:84 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
   if (x.asked(292, !same(tickets, state.replica.cluster.cib.tickets))) {
@@ -1498,7 +1506,7 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   }
 }
 
-/** spec/cluster/controller/requests.mu:89 */
+/** spec/cluster/controller/requests.mu:90 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
   if (!x.asked(295, !same(written, state.attributes))) return x.refuse(295) // nothing has changed
@@ -1516,7 +1524,7 @@ function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   afterEvent(x)
 }
 
-/** spec/cluster/controller/requests.mu:103 */
+/** spec/cluster/controller/requests.mu:104 */
 function onReconfigured(x: ControllerWork, { cluster, changed }: Reconfigured): void {
   awaitTime(x, cluster.cib)
   reconfigure(x, cluster, changed)
@@ -1758,7 +1766,7 @@ function onRingRenewal(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:31 */
+/** spec/cluster/controller/transition.mu:32 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
   state.ringProtocol = x.wrote(323, protocol)
@@ -2077,7 +2085,7 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
 
 /**
  * Records the result of an operation, finishes its step, and aborts the transition if the result is unexpected.
- * (spec/cluster/controller/results.mu:20)
+ * (spec/cluster/controller/results.mu:21)
  */
 function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending): void {
   const { self, state } = x
@@ -2089,10 +2097,10 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
         put(
           state.reports,
           from2,
-          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:23:9'), {
+          alter(valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:24:9'), {
             own: afterResult(
               x,
-              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:23:42').own,
+              valueAt(state.reports, from2, 'spec/cluster/controller/results.mu:24:42').own,
               job,
               ending,
             ),
@@ -2113,11 +2121,11 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
     const command = Runs$({ kind: 'Runs', host: h, job })
     const mine = get(state.index.flying, command) ?? emptySet<number>()
     const reprobe = mine.items.some(
-      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:30:52'))
+      id => isReprobe(valueAt(state.steps, id, 'spec/cluster/controller/results.mu:31:52'))
     )
     finish(x, mine)
     if (x.asked(51, size(mine) !== 0 && !failed(job, ending))) {
-      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:33:53')))
+      followMigration(x, job, reprobe, get(state.routes, min(mine, 'spec/cluster/controller/results.mu:34:53')))
     }
     if (x.asked(52, reprobe && foundActive(ending.status, ending.code))) {
       setHostHistory(x, h, withOutdatedParameters(hostHistory(x, h), setOf<string>([job.name])))
@@ -2125,7 +2133,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
         state.own = x.wrote(54, withOutdatedParameters(state.own, setOf<string>([job.name])))
       }
     }
-    if (x.asked(55, job.task === 'promote' && failed(job, ending))) {
+    if (x.asked(55, job.task === taskPromote && failed(job, ending))) {
       noteFailedPromotion(x, from2, job.name)
     }
     arrange(x, replansAtResult(h, job, ending, size(mine) !== 0, hostHistory(x, h), state.steps, state.ringProtocol))
@@ -2134,7 +2142,7 @@ function recordResult(x: ControllerWork, from2: NodeId, job: Job, ending: Ending
 
 /**
  * After a successful operation: protects the rest of a migration from an abort, and removes a resource from `doubted` once
- * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:48)
+ * its migrations or repeated probes are complete. (spec/cluster/controller/results.mu:49)
  */
 function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: Route | null): void {
   const { state } = x
@@ -2146,7 +2154,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       first(
         new List<number>(
           indices(nodes).items.filter(
-            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:51:83').name === route.source
+            h => itemAt(nodes, h, 'spec/cluster/controller/results.mu:52:83').name === route.source
           ),
         ),
       ),
@@ -2163,7 +2171,7 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
       ),
     )
   } else {}
-  if (!x.asked(57, reprobe || job.task === 'migrate_from')) return // the result proves nothing about other nodes
+  if (!x.asked(57, reprobe || job.task === taskMigrateFrom)) return // the result proves nothing about other nodes
   const names = setOf<string>([job.name])
   // another node or instance is still in doubt
   if (!x.asked(
@@ -2179,13 +2187,13 @@ function followMigration(x: ControllerWork, job: Job, reprobe: boolean, route: R
 
 /**
  * Records that a node has been fenced: it is down and clean, and runs no resources.
- * (spec/cluster/controller/results.mu:65)
+ * (spec/cluster/controller/results.mu:66)
  */
 function recordFenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   state.fenced = x.wrote(61, without(state.fenced, setOf<NodeId>([node])))
   if (!x.asked(62, has(keysOf(state.replica.cluster.hosts), node))) return // the node is not in the CIB
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:68:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:69:13')
   const alive = has(online(x), node)
   state.replica = x.wrote(
     63,
@@ -2195,8 +2203,8 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             h,
-            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:70:46')),
-            'spec/cluster/controller/results.mu:70:5',
+            asFenced(itemAt(state.replica.cluster.cib.nodes, h, 'spec/cluster/controller/results.mu:71:46')),
+            'spec/cluster/controller/results.mu:71:5',
           ),
         }),
       }),
@@ -2219,17 +2227,17 @@ function recordFenced(x: ControllerWork, node: NodeId): void {
   }
 }
 
-/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:89) */
+/** Records that a node has been unfenced, and finishes that step. (spec/cluster/controller/results.mu:90) */
 function recordUnfenced(x: ControllerWork, node: NodeId): void {
   const { self, state } = x
   // the transition does not wait for this unfencing
   if (!x.asked(
     66,
     has(keysOf(state.fencing), node) &&
-      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:90:36').action === 'on' &&
+      valueAt(state.fencing, node, 'spec/cluster/controller/results.mu:91:36').action === 'on' &&
       has(keysOf(state.replica.cluster.hosts), node),
   )) return
-  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:92:13')
+  const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/results.mu:93:13')
   finish(
     x,
     setOf<number>(
@@ -2280,7 +2288,7 @@ function endReboot(x: ControllerWork, node: NodeId, fencer: NodeId): void {
 
 /**
  * Passes an operator's request to the fence scheduler. The scheduler is run to find the devices that this node may not use,
- * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:41)
+ * because the current transition may be missing or aborted. (spec/cluster/controller/requests.mu:42)
  */
 function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: NodeId, undelayed: boolean): void {
   const { state } = x
@@ -2293,13 +2301,13 @@ function orderFencing(x: ControllerWork, node: NodeId, action: string, origin: N
   )
   const request = alter(requestFor(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:47:7'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/requests.mu:48:7'),
     action,
   ), { delay: 0, barred: unusable, undelayed, restoring: action === 'on' })
   x.emit(FencingOrdered$({ kind: 'FencingOrdered', node, request, origin }))
 }
 
-/** spec/cluster/controller/requests.mu:53 */
+/** spec/cluster/controller/requests.mu:54 */
 function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
   const { self, state } = x
   const names = resourcesOf(cleanup, state.replica.cluster.cib)
@@ -2320,18 +2328,18 @@ function cleanUp(x: ControllerWork, cleanup: CleanupRequest): void {
 
 /**
  * The failure passes through the node's executor like an operation, which gives it a time and a place among the node's results.
- * (spec/cluster/controller/requests.mu:67)
+ * (spec/cluster/controller/requests.mu:68)
  */
 function failResource(x: ControllerWork, resource: string, host: number): void {
   for (const history of hostHistory(x, host).histories.items.filter(h => h.name === resource)) {
-    beginOperation(x, host, jobFor(history, 'asyncmon', 0), null)
+    beginOperation(x, host, jobFor(history, taskAsyncmon, 0), null)
   }
   abortTransition(x, 'an operator has reported a failure')
 }
 
 /**
  * Starts or stops tracking whether the resources that depend on a ticket have stopped. `leaving`: it is revoked or on standby.
- * (spec/cluster/controller/requests.mu:77)
+ * (spec/cluster/controller/requests.mu:78)
  */
 function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): void {
   const { state } = x
@@ -2347,7 +2355,7 @@ function trackTicketStop(x: ControllerWork, ticket: string, leaving: boolean): v
 
 /**
  * Parameters that depend on the time count as changed, so each node compares them with those that its resources run with.
- * (spec/cluster/controller/requests.mu:109)
+ * (spec/cluster/controller/requests.mu:110)
  */
 function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<string>): void {
   const { state } = x
@@ -2358,7 +2366,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
   probeAgain(x, inactiveAndManagedAgain(before2, state.replica.cluster.cib))
   for (const [n, h] of pairs(keepKeys(cluster.hosts, keysOf(state.reports)))) {
     for (const job of only(
-      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:117:31').unprobed,
+      valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:118:31').unprobed,
       j => has(changed, j.name) || !isConfigured(j, cluster.cib),
     ).items) {
       state.reports = x.wrote(
@@ -2366,9 +2374,9 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:118:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:119:9'), {
             unprobed: without(
-              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:118:32').unprobed,
+              valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:119:32').unprobed,
               setOf<Job>([job]),
             ),
           }),
@@ -2388,7 +2396,7 @@ function reconfigure(x: ControllerWork, cluster: Cluster, edited: SortedSet<stri
 
 /**
  * Has the scheduler probe these resources on the members where they count as stopped, before it starts them.
- * (spec/cluster/controller/requests.mu:128)
+ * (spec/cluster/controller/requests.mu:129)
  */
 function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
   const { state } = x
@@ -2401,7 +2409,7 @@ function probeAgain(x: ControllerWork, names: SortedSet<string>): void {
 
 /**
  * Installs a new configuration, and carries the status over. Nodes may have been added or removed, so host indices may change.
- * (spec/cluster/controller/requests.mu:147)
+ * (spec/cluster/controller/requests.mu:148)
  */
 function configureOfController(x: ControllerWork, given2: Cluster, changed: SortedSet<string>): void {
   const { self, state } = x
@@ -2418,22 +2426,22 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
     if (x.asked(
       84,
       has(keysOf(before2.hosts), n) &&
-        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:158:58').name),
+        !isRenumbered(x, n, itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:159:58').name),
     )) {
       const old = itemAt(
         before2.cib.nodes,
-        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:159:36'),
-        'spec/cluster/controller/requests.mu:159:19',
+        valueAt(before2.hosts, n, 'spec/cluster/controller/requests.mu:160:36'),
+        'spec/cluster/controller/requests.mu:160:19',
       )
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
           withNodeHistory(
-            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:161:11'), { peer: old.peer }),
+            alter(itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:162:11'), { peer: old.peer }),
             withOutdatedParameters(nodeHistoryOf(old), changed),
           ),
-          'spec/cluster/controller/requests.mu:160:9',
+          'spec/cluster/controller/requests.mu:161:9',
         ),
       })
     } else if (x.asked(85, has(keysOf(state.reports), n))) {
@@ -2442,10 +2450,10 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
           cib.nodes,
           h,
           asOnline(
-            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:165:34'),
-            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:165:48').own,
+            itemAt(cib.nodes, h, 'spec/cluster/controller/requests.mu:166:34'),
+            valueAt(state.reports, n, 'spec/cluster/controller/requests.mu:166:48').own,
           ),
-          'spec/cluster/controller/requests.mu:165:9',
+          'spec/cluster/controller/requests.mu:166:9',
         ),
       })
     }
@@ -2458,7 +2466,7 @@ function configureOfController(x: ControllerWork, given2: Cluster, changed: Sort
         state.steps,
         mapOf<number, number>(
           pairs(keepKeys(before2.hosts, keysOf(given2.hosts))).map(
-            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:170:46')] as const
+            ([n2, h2]) => [h2, valueAt(given2.hosts, n2, 'spec/cluster/controller/requests.mu:171:46')] as const
           ),
         ),
       ),
@@ -2695,7 +2703,7 @@ function endPause(x: ControllerWork): void {
   arrange(x, List.of<Replan>(ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a pause has ended' })))
 }
 
-/** Whether an operation may begin. `id` is its step, if it has one. (spec/cluster/controller/activation.mu:41) */
+/** Whether an operation may begin. `id` is its step, if it has one. (spec/cluster/controller/activation.mu:42) */
 function passGate(x: ControllerWork, host: number, job: Job, route: Route | null, id: number | null): boolean {
   const { state } = x
   if (x.asked(
@@ -2705,19 +2713,19 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
     return true
   }
   const node = nodeAt(x, host)
-  const target: NodeId = route !== null && job.task === 'migrate_to'
+  const target: NodeId = route !== null && job.task === taskMigrateTo
     ? min(
         setOf<NodeId>(
           pairs(state.replica.cluster.hosts).filter(
             ([n, h]) => itemAt(
               state.replica.cluster.cib.nodes,
               h,
-              'spec/cluster/controller/activation.mu:48:57',
+              'spec/cluster/controller/activation.mu:49:57',
             ).name ===
               route.target
           ).map(([n, h]) => n),
         ),
-        'spec/cluster/controller/activation.mu:48:9',
+        'spec/cluster/controller/activation.mu:49:9',
       )
     : node
   const refusal = isActivation(job) ? refusalOf(gateView(x), node, job, target) : null
@@ -2734,7 +2742,7 @@ function passGate(x: ControllerWork, host: number, job: Job, route: Route | null
 
 /**
  * Removes a refused step and those that wait for it. The rest of the transition continues.
- * (spec/cluster/controller/activation.mu:63)
+ * (spec/cluster/controller/activation.mu:64)
  */
 function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void {
   const { state } = x
@@ -2745,7 +2753,7 @@ function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void
       state.steps,
       only(
         withSuccessors(state.steps, setOf<number>([id])),
-        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:65:98').begun,
+        other => other === id || !valueAt(state.steps, other, 'spec/cluster/controller/activation.mu:66:98').begun,
       ),
     ),
   )
@@ -2753,7 +2761,7 @@ function dropRefused(x: ControllerWork, id: number, action: RefusedAction): void
   arrange(x, replansAtRefusal(state.steps))
 }
 
-/** spec/cluster/controller/activation.mu:70 */
+/** spec/cluster/controller/activation.mu:71 */
 function reportIfNeverQuorate(x: ControllerWork): void {
   const { state } = x
   // the gate does not need to know
@@ -2766,7 +2774,7 @@ function reportIfNeverQuorate(x: ControllerWork): void {
 
 /**
  * Begins an action as if the scheduler had put it at this point of its graph.
- * (spec/cluster/controller/activation.mu:77)
+ * (spec/cluster/controller/activation.mu:78)
  */
 function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   const { config, state } = x
@@ -2774,7 +2782,7 @@ function takeProposal(x: ControllerWork, node: NodeId, job: Job): void {
   if (!x.asked(126, config.takesProposals && has(state.replica.cluster.hosts, node) && !state.held)) return
   beginOperation(
     x,
-    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:79:20'),
+    valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/activation.mu:80:20'),
     job,
     null,
   )
@@ -2820,7 +2828,7 @@ function compareDigest(x: ControllerWork, from2: NodeId, digest: string): void {
 
 /**
  * Aborts the transition: only its unabortable steps still begin, and `advance` computes the next one. `reason` documents the cause
- * at the call, and is not stored. (spec/cluster/controller/transition.mu:35)
+ * at the call, and is not stored. (spec/cluster/controller/transition.mu:36)
  */
 function abortTransition(x: ControllerWork, reason: string): void {
   const { state } = x
@@ -2831,7 +2839,7 @@ function abortTransition(x: ControllerWork, reason: string): void {
 
 /**
  * Runs after each event in `Acting`: counts the event, and advances the transition as far as possible.
- * (spec/cluster/controller/transition.mu:42)
+ * (spec/cluster/controller/transition.mu:43)
  */
 function afterEvent(x: ControllerWork): void {
   const { state } = x
@@ -2839,7 +2847,7 @@ function afterEvent(x: ControllerWork): void {
     136,
     alter(state.replica, {
       place: alter(state.replica.place, {
-        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:43:28'),
+        index: int(state.replica.place.index + 1, 'spec/cluster/controller/transition.mu:44:28'),
       }),
     }),
   )
@@ -2871,7 +2879,7 @@ function afterEvent(x: ControllerWork): void {
 
 /**
  * Replaces an aborted transition once its actions have ended, or at once if a ticket is lost. Then fires all steps that are ready.
- * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:73)
+ * Fencing in progress continues across transitions. (spec/cluster/controller/transition.mu:74)
  */
 function advance(x: ControllerWork): void {
   const { state } = x
@@ -2890,7 +2898,7 @@ function advance(x: ControllerWork): void {
     computeTransition(x)
   }
   for (let turn = 0; x.asked(148, state.stale && !underWay(x)); turn++) {
-    round(turn, 100, 'spec/cluster/controller/transition.mu:81:5')
+    round(turn, 100, 'spec/cluster/controller/transition.mu:82:5')
     computeTransition(x)
   }
   if (x.asked(149, state.stale)) {
@@ -2903,7 +2911,7 @@ function advance(x: ControllerWork): void {
   }
   let next: List<number> = takeReady(x)
   for (let turn2 = 0; x.asked(153, size(next) !== 0); turn2++) {
-    round(turn2, 100000, 'spec/cluster/controller/transition.mu:89:5')
+    round(turn2, 100000, 'spec/cluster/controller/transition.mu:90:5')
     for (const id of next.items) {
       admit(x, id)
     }
@@ -2922,7 +2930,7 @@ function advance(x: ControllerWork): void {
       pairs(state.replica.cluster.hosts).filter(([n, h2]) => has(keysOf(actions), h2)).map(
         ([n, h2]) => [
           n,
-          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:98:39')),
+          requestFor(x, h2, valueAt(actions, h2, 'spec/cluster/controller/transition.mu:99:39')),
         ] as const
       ),
     ),
@@ -2931,7 +2939,7 @@ function advance(x: ControllerWork): void {
 
 /**
  * The steps that can fire now. The result equals `readySteps(steps)`, which is called only if a cycle may need to be broken.
- * (spec/cluster/controller/transition.mu:111)
+ * (spec/cluster/controller/transition.mu:112)
  */
 function takeReady(x: ControllerWork): List<number> {
   const { state } = x
@@ -2946,7 +2954,7 @@ function takeReady(x: ControllerWork): List<number> {
     size(next) !== 0 ||
       size(state.index.flying) !== 0 ||
       state.index.fences.items.some(
-        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:114:71').begun
+        id2 => valueAt(state.steps, id2, 'spec/cluster/controller/transition.mu:115:71').begun
       ),
   )) {
     return next
@@ -2954,10 +2962,10 @@ function takeReady(x: ControllerWork): List<number> {
   return readySteps(state.steps)
 }
 
-/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:123) */
+/** Fires a step, or queues it if it needs a slot in a full window. (spec/cluster/controller/transition.mu:124) */
 function admit(x: ControllerWork, id: number): void {
   const { state } = x
-  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:124:20').deed)
+  const h = windowOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:125:20').deed)
   matched: {
     if (h !== null) {
       if (x.asked(158, isFull(x, h))) {
@@ -2972,23 +2980,23 @@ function admit(x: ControllerWork, id: number): void {
   }
 }
 
-/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:131) */
+/** Fires a host's queued steps while its window has free slots. (spec/cluster/controller/transition.mu:132) */
 function refill(x: ControllerWork, host: number): void {
   const { state } = x
-  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:132:16')
-  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:133:54'))
+  let rest: List<number> = valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:133:16')
+  const limit = size(valueAt(state.backlog, host, 'spec/cluster/controller/transition.mu:134:54'))
   for (let turn = 0; x.asked(160, size(rest) !== 0 && !isFull(x, host)); turn++) {
-    round(turn, limit, 'spec/cluster/controller/transition.mu:133:5')
+    round(turn, limit, 'spec/cluster/controller/transition.mu:134:5')
     if (x.asked(
       161,
-      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:10')) &&
+      has(state.steps, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:10')) &&
         !valueAt(
           state.steps,
-          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:41'),
-          'spec/cluster/controller/transition.mu:135:35',
+          itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:41'),
+          'spec/cluster/controller/transition.mu:136:35',
         ).begun,
     )) {
-      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:135:63'))
+      fire(x, itemAt(rest, 0, 'spec/cluster/controller/transition.mu:136:63'))
     }
     rest = drop(rest, 1)
   }
@@ -3000,24 +3008,24 @@ function refill(x: ControllerWork, host: number): void {
   )
 }
 
-/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:142) */
+/** Removes finished steps, and marks their successors as `due`. (spec/cluster/controller/transition.mu:143) */
 function finish(x: ControllerWork, over: SortedSet<number>): void {
   const { state } = x
   for (const id of over.items) {
     if (x.asked(
       163,
       !same(
-        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:144:10').deed,
+        valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:145:10').deed,
         Passes$({ kind: 'Passes' }),
       ) &&
-        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:144:55')) !== 'notify',
+        taskOf(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:145:55')) !== taskNotify,
     )) {
       state.onlyNotified = x.wrote(164, false)
     }
     state.due = x.wrote(165, union(state.due, get(state.index.followers, id) ?? emptySet<number>()))
     state.index = x.wrote(
       166,
-      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:148:39')),
+      withoutStep(state.index, id, valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:149:39')),
     )
     state.steps = x.wrote(167, dropKeys(state.steps, setOf<number>([id])))
   }
@@ -3025,11 +3033,11 @@ function finish(x: ControllerWork, over: SortedSet<number>): void {
 
 /**
  * Fires the `unabortableSteps` of an aborted transition. `unblockedLasting` returns those that can begin now.
- * (spec/cluster/controller/transition.mu:161)
+ * (spec/cluster/controller/transition.mu:162)
  */
 function fireUnabortable(x: ControllerWork): void {
   for (let turn = 0; x.asked(168, size(unblockedLasting(x)) !== 0); turn++) {
-    round(turn, 10000, 'spec/cluster/controller/transition.mu:162:5')
+    round(turn, 10000, 'spec/cluster/controller/transition.mu:163:5')
     for (const id of unblockedLasting(x).items) {
       fire(x, id)
     }
@@ -3038,7 +3046,7 @@ function fireUnabortable(x: ControllerWork): void {
 
 /**
  * Deletes the histories of replaced agents, and begins the operations whose results the scheduler needs: comparisons of parameters, and
- * after them the controller's own probes. (spec/cluster/controller/transition.mu:169)
+ * after them the controller's own probes. (spec/cluster/controller/transition.mu:170)
  */
 function examineResources(x: ControllerWork): void {
   const { state } = x
@@ -3049,7 +3057,7 @@ function examineResources(x: ControllerWork): void {
   }
   const cib = state.replica.cluster.cib
   for (const h3 of indices(cib.nodes).items.filter(
-    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:174:60'))
+    h2 => isOnline(itemAt(cib.nodes, h2, 'spec/cluster/controller/transition.mu:175:60'))
   )) {
     const comparisons = comparisonsDue(hostHistory(x, h3))
     for (const job of (size(comparisons) !== 0 ? comparisons : ownProbesDue(h3, cib, underDeadman(cib))).items) {
@@ -3060,7 +3068,7 @@ function examineResources(x: ControllerWork): void {
 
 /**
  * Passes the set of required fencing to the fence scheduler if it has changed.
- * (spec/cluster/controller/transition.mu:182)
+ * (spec/cluster/controller/transition.mu:183)
  */
 function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>): void {
   const { state } = x
@@ -3069,7 +3077,7 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster/controller/transition.mu:205 */
+/** spec/cluster/controller/transition.mu:206 */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
   const input2 = planInput(x)
@@ -3088,7 +3096,7 @@ function computeTransition(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:218 */
+/** spec/cluster/controller/transition.mu:219 */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
@@ -3110,7 +3118,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
     state.vacant = x.wrote(185, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(186, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:235:10') && !done2)) {
+    if (x.asked(186, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:236:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
@@ -3143,7 +3151,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:273)
+ * (spec/cluster/controller/transition.mu:274)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
@@ -3153,8 +3161,8 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:278:45').action
-  if (x.asked(194, job.task === 'start' && has(state.locks, job.name))) {
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:279:45').action
+  if (x.asked(194, job.task === taskStart && has(state.locks, job.name))) {
     state.locks = x.wrote(195, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
@@ -3172,7 +3180,7 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:288:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:289:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
@@ -3188,17 +3196,17 @@ function beginOperation(x: ControllerWork, h: number, job: Job, id: number | nul
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:299)
+ * (spec/cluster/controller/transition.mu:300)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:300:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:301:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:302:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:303:59'))
         : false,
   )
   if (x.asked(204, hostOf(step) === null || unreachable)) {
@@ -3210,7 +3218,7 @@ function fire(x: ControllerWork, id: number): void {
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:309:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:310:7'), { begun: true }),
       ),
     )
     state.index = x.wrote(207, withBegun(state.index, id, step.deed))
@@ -3278,8 +3286,8 @@ function fire(x: ControllerWork, id: number): void {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:342:52')),
-                'spec/cluster/controller/transition.mu:342:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:343:52')),
+                'spec/cluster/controller/transition.mu:343:9',
               ),
             }),
           }),
@@ -3299,7 +3307,7 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:353 */
+/** spec/cluster/controller/transition.mu:354 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
@@ -3309,7 +3317,7 @@ function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:358 */
+/** spec/cluster/controller/transition.mu:359 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
@@ -3322,13 +3330,13 @@ function deleteHistory(x: ControllerWork, host: number, name2: string): void {
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:366)
+ * (spec/cluster/controller/transition.mu:367)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(222, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === -1))) return
+  if (!x.asked(222, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
@@ -3411,7 +3419,7 @@ function hostHistory({ state }: ControllerReading, host: number): Own {
 
 /**
  * Whether the transition stops or demotes the job's resource on this node. It cancels the monitor before a demotion begins.
- * (spec/cluster/controller/results.mu:112)
+ * (spec/cluster/controller/results.mu:113)
  */
 function awaitsStop(x: ControllerReading, job: Job): boolean {
   const { state } = x
@@ -3428,15 +3436,15 @@ function awaitsStop(x: ControllerReading, job: Job): boolean {
 
 /**
  * Whether an absent id now stands for a machine that had another id, and may run resources. The id's status says nothing of it.
- * (spec/cluster/controller/requests.mu:137)
+ * (spec/cluster/controller/requests.mu:138)
  */
 function isRenumbered(x: ControllerReading, node: NodeId, name2: string): boolean {
   const { state } = x
   const before2 = state.replica.cluster
   return itemAt(
     before2.cib.nodes,
-    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:140:24'),
-    'spec/cluster/controller/requests.mu:140:7',
+    valueAt(before2.hosts, node, 'spec/cluster/controller/requests.mu:141:24'),
+    'spec/cluster/controller/requests.mu:141:7',
   ).name !==
     name2 &&
     state.ringProtocol >= identityProtocol &&
@@ -3504,15 +3512,15 @@ function endsLockOn(x: ControllerReading, cleanup: CleanupRequest, node: NodeId)
   return cleanupEndsLock(cleanup.refresh, cleanup.node === null ? null : cleanup.node === node, has(online(x), node))
 }
 
-/** spec/cluster/controller/activation.mu:30 */
+/** spec/cluster/controller/activation.mu:31 */
 function nodeAt({ state }: ControllerReading, host: number): NodeId {
   return min(
     setOf<NodeId>(pairs(state.replica.cluster.hosts).filter(([n, h]) => h === host).map(([n, h]) => n)),
-    'spec/cluster/controller/activation.mu:30:32',
+    'spec/cluster/controller/activation.mu:31:32',
   )
 }
 
-/** spec/cluster/controller/activation.mu:32 */
+/** spec/cluster/controller/activation.mu:33 */
 function gateView({ state }: ControllerReading): GateView {
   return GateView$({
     cluster: withTransientAttributes(state.replica.cluster, state.attributes),
@@ -3525,7 +3533,7 @@ function gateView({ state }: ControllerReading): GateView {
 /**
  * Whether a partial transition has only notified, and now waits for fencing. The next one would be the same: it would repeat the
  * notifications at once, and withdraw an unfencing that breaks a cycle (see `readySteps`). `UnfencingInCycle`
- * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:66)
+ * (cluster/models/ordinary-day) checks that. (spec/cluster/controller/transition.mu:67)
  */
 function awaitsOnlyFencing({ state }: ControllerReading): boolean {
   return state.onlyNotified && keepKeys(state.steps, state.index.fences).values.some(s => s.begun)
@@ -3533,7 +3541,7 @@ function awaitsOnlyFencing({ state }: ControllerReading): boolean {
 
 /**
  * Whether an operation is in flight, from this transition or, as a pending entry in a history, from an earlier one.
- * (spec/cluster/controller/transition.mu:69)
+ * (spec/cluster/controller/transition.mu:70)
  */
 function underWay({ state }: ControllerReading): boolean {
   return size(state.index.flying) !== 0 || state.replica.cluster.cib.nodes.items.some(node => busy(node))
@@ -3541,7 +3549,7 @@ function underWay({ state }: ControllerReading): boolean {
 
 /**
  * Whether a member's previous daemon may have left a resource active whose ticket is not granted. Another site may soon take over.
- * (spec/cluster/controller/transition.mu:102)
+ * (spec/cluster/controller/transition.mu:103)
  */
 function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
   const { state } = x
@@ -3552,24 +3560,24 @@ function hasLeftoverWithoutTicket(x: ControllerReading): boolean {
     )
 }
 
-/** spec/cluster/controller/transition.mu:120 */
+/** spec/cluster/controller/transition.mu:121 */
 function isFull({ config, state }: ControllerReading, host: number): boolean {
   return (get(state.index.load, host) ?? 0) >= config.window
 }
 
-/** spec/cluster/controller/transition.mu:153 */
+/** spec/cluster/controller/transition.mu:154 */
 function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   return only(
     union(state.lasting, state.restarting),
     id => has(state.steps, id) &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:157:33').begun &&
-      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:157:65').after.items.some(
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:158:33').begun &&
+      !valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:158:65').after.items.some(
         other => has(state.steps, other)
       ),
   )
 }
 
-/** spec/cluster/controller/transition.mu:188 */
+/** spec/cluster/controller/transition.mu:189 */
 function planInput(x: ControllerReading): PlanInput {
   const { state } = x
   return PlanInput$({
@@ -3589,16 +3597,16 @@ function planInput(x: ControllerReading): PlanInput {
   })
 }
 
-/** spec/cluster/controller/transition.mu:256 */
+/** spec/cluster/controller/transition.mu:257 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:258:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:259:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:261:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:262:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -3610,7 +3618,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:267)
+ * (spec/cluster/controller/transition.mu:268)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3690,49 +3698,49 @@ const sites: readonly Site[] = [
   /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 195, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
   /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
   /* 47 */ { kind: 'assign', file, line: 293, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
-  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 22, column: 18, text: 'from in keys(reports)' },
-  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 23, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
-  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 27, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
-  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 32, column: 12, text: 'mine != {} and not failed(job, ending)' },
-  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 36, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
-  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 38, column: 14, text: 'from == self' },
-  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 38, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
-  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 40, column: 12, text: 'job.task == "promote" and failed(job, ending)' },
-  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 52, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
-  /* 57 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 57, column: 10, text: 'reprobe or job.task == "migrate_from"', reason: 'the result proves nothing about other nodes' },
-  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 59, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
-  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 61, column: 8, text: 'not aborted' },
-  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 61, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
-  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 66, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 62 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 67, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
-  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 70, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 75, column: 8, text: 'alive or over == {}' },
-  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 82, column: 8, text: 'node == self' },
-  /* 66 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 90, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
-  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 95, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
-  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 100, column: 8, text: 'node == self' },
-  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 100, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 23, column: 18, text: 'from in keys(reports)' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 24, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
+  /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 28, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
+  /* 51 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 33, column: 12, text: 'mine != {} and not failed(job, ending)' },
+  /* 52 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 37, column: 12, text: 'reprobe and foundActive(ending.status, ending.code)' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 39, column: 14, text: 'from == self' },
+  /* 54 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 39, column: 29, text: 'own := withOutdatedParameters(own, { job.name })', field: 'own' },
+  /* 55 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 41, column: 12, text: 'job.task == taskPromote and failed(job, ending)' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 53, column: 7, text: 'unabortableSteps := unabortableSteps + next + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }', field: 'lasting' },
+  /* 57 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 58, column: 10, text: 'reprobe or job.task == taskMigrateFrom', reason: 'the result proves nothing about other nodes' },
+  /* 58 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 60, column: 10, text: 'no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))', reason: 'another node or instance is still in doubt' },
+  /* 59 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 62, column: 8, text: 'not aborted' },
+  /* 60 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 62, column: 22, text: 'doubted := doubted - names', field: 'doubted' },
+  /* 61 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 67, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 62 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 68, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the node is not in the CIB' },
+  /* 63 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 71, column: 5, text: 'replica.cluster.cib.nodes[h] := asFenced(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 64 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 76, column: 8, text: 'alive or over == {}' },
+  /* 65 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 83, column: 8, text: 'node == self' },
+  /* 66 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 91, column: 10, text: 'node in keys(fencing) and fencing[node].action == "on" and node in keys(replica.cluster.hosts)', reason: 'the transition does not wait for this unfencing' },
+  /* 67 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 96, column: 8, text: 'tracksSurvivors() and isSurvivor(hostHistory(h))' },
+  /* 68 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 101, column: 8, text: 'node == self' },
+  /* 69 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 101, column: 23, text: 'own := withUnfencedMark(withoutProbeFirst(own))', field: 'own' },
   /* 70 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 24, column: 8, text: 'node == self' },
   /* 71 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 27, column: 8, text: 'node in nodesBeingRebooted(reports)' },
   /* 72 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 28, column: 5, text: 'reports[fencer].rebooting := reports[fencer].rebooting - { node }', field: 'reports' },
-  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 57, column: 8, text: 'self in nodes' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 57, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 60, column: 10, text: 'cleaned != hostHistory(h)' },
-  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 78, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
-  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 79, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
-  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 113, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
-  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 118, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
-  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 129, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 130, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
-  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 148, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
-  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 149, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
-  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 158, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
-  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 164, column: 17, text: 'n in keys(reports)' },
-  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 169, column: 8, text: 'given.hosts != before.hosts' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 170, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
-  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 171, column: 7, text: 'index := indexOf(steps)', field: 'index' },
-  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 174, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 175, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
+  /* 73 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 58, column: 8, text: 'self in nodes' },
+  /* 74 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 58, column: 24, text: 'own := afterCleanup(own, cleanup, names)', field: 'own' },
+  /* 75 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 61, column: 10, text: 'cleaned != hostHistory(h)' },
+  /* 76 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 79, column: 10, text: 'leaving != (ticket in keys(vacant))', reason: 'the value is unchanged' },
+  /* 77 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 80, column: 5, text: 'vacant := if leaving then vacant + { ticket: false } else vacant - { ticket }', field: 'vacant' },
+  /* 78 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 114, column: 10, text: 'phase == Acting', reason: 'the configuration changes only while the controller acts' },
+  /* 79 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 119, column: 9, text: 'reports[n].unprobed := reports[n].unprobed - { job }', field: 'reports' },
+  /* 80 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 130, column: 10, text: 'names != {}', reason: 'no resource is in doubt' },
+  /* 81 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 131, column: 5, text: 'own := withStoppedInDoubt(own, names)', field: 'own' },
+  /* 82 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 149, column: 5, text: 'own := withOutdatedParameters(own, changed)', field: 'own' },
+  /* 83 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 150, column: 5, text: 'inherited := { job: was or job.name in changed for job, was in inherited }', field: 'inherited' },
+  /* 84 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 159, column: 10, text: 'n in keys(before.hosts) and not isRenumbered(n, cib.nodes[h].name)' },
+  /* 85 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 165, column: 17, text: 'n in keys(reports)' },
+  /* 86 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 170, column: 8, text: 'given.hosts != before.hosts' },
+  /* 87 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 171, column: 7, text: 'steps := withHostsRemapped(steps, { h: given.hosts[n] for n, h in before.hosts & keys(given.hosts) })', field: 'steps' },
+  /* 88 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 172, column: 7, text: 'index := indexOf(steps)', field: 'index' },
+  /* 89 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 175, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 90 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 176, column: 5, text: 'replica.cluster := given with { cib: atClusterTime(cib) }', field: 'replica' },
   /* 91 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 27, column: 10, text: 'satellites != {} or remotes != {}', reason: 'the cluster has no satellites' },
   /* 92 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 29, column: 5, text: 'remotes := { h: n for n, h in replica.cluster.hosts & satellites }', field: 'remotes' },
   /* 93 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 30, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -3762,110 +3770,110 @@ const sites: readonly Site[] = [
   /* 117 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 36, column: 10, text: 'ringProtocol >= gateProtocol and pauseOn(replica.cluster.cib.nodes[replica.cluster.hosts[node]], name) > 0', reason: 'the promotion is repeated at once' },
   /* 118 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 38, column: 5, text: 'pausedPromotions[name] := (get(pausedPromotions, name) ?? {}) + { node }', field: 'pausedPromotions' },
   /* 119 */ { kind: 'assign', file: 'spec/cluster/controller/replanning.mu', line: 46, column: 5, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 42, column: 8, text: 'ringProtocol < gateProtocol or not isActivation(job) and job.name not in memory.unverified' },
-  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 58, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
-  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 64, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
-  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 65, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
-  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 125 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 71, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
-  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 78, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
+  /* 120 */ { kind: 'if', file: 'spec/cluster/controller/activation.mu', line: 43, column: 8, text: 'ringProtocol < gateProtocol or not isActivation(job) and job.name not in memory.unverified' },
+  /* 121 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 59, column: 5, text: 'rememberOperation(memory, replica.cluster, job, target)', field: 'memory' },
+  /* 122 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 65, column: 5, text: 'refusals := append(refusals, action)', field: 'refusals' },
+  /* 123 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 66, column: 5, text: 'steps := steps - { other for other in withSuccessors(steps, { id }) where other == id or not steps[other].begun }', field: 'steps' },
+  /* 124 */ { kind: 'assign', file: 'spec/cluster/controller/activation.mu', line: 67, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 125 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 72, column: 10, text: 'ringProtocol >= gateProtocol and not hadQuorum and recoverableRole(replica.cluster.cib) > stopped', reason: 'the gate does not need to know' },
+  /* 126 */ { kind: 'when', file: 'spec/cluster/controller/activation.mu', line: 79, column: 10, text: 'config.takesProposals and node in replica.cluster.hosts and not awaitingSatellites', reason: 'no step could begin' },
   /* 127 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 27, column: 10, text: 'config.comparesPlans and ringProtocol >= gateProtocol and size(members) > 1', reason: 'no member would compare it' },
   /* 128 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 29, column: 5, text: 'expectedDigests := { n: append(get(expectedDigests, n) ?? [], digest) for n in members - { self } }', field: 'expectedDigests' },
   /* 129 */ { kind: 'when', file: 'spec/cluster/controller/plan-digests.mu', line: 34, column: 10, text: 'from != self and dissenter == None', reason: 'there is nothing to learn from it' },
   /* 130 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 35, column: 8, text: 'first(get(expectedDigests, from) ?? []) == Some(digest)' },
   /* 131 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 36, column: 7, text: 'expectedDigests[from] := drop(expectedDigests[from], 1)', field: 'expectedDigests' },
   /* 132 */ { kind: 'assign', file: 'spec/cluster/controller/plan-digests.mu', line: 38, column: 7, text: 'dissenter := Some(from)', field: 'dissenter' },
-  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 36, column: 5, text: 'aborted := true', field: 'stale' },
-  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 38, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 43, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
-  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 46, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
-  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 50, column: 8, text: 'nextExpiry != None and idle()' },
-  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'remotes != {} and idle()' },
-  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 59, column: 8, text: 'ringProtocol >= identityProtocol' },
-  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 74, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
-  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 75, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
-  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 76, column: 8, text: 'aborted' },
-  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 77, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
-  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 78, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
-  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 79, column: 8, text: 'aborted and not underWay()' },
-  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 80, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
-  /* 148 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 81, column: 11, text: 'aborted and not underWay()' },
-  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 82, column: 8, text: 'aborted' },
-  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 83, column: 7, text: 'due := {}', field: 'due' },
-  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 84, column: 7, text: 'backlog := {}', field: 'backlog' },
-  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 86, column: 10, text: 'not aborted', reason: 'actions are in flight' },
-  /* 153 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 89, column: 11, text: 'next != []' },
-  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 94, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
-  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 96, column: 10, text: 'size(absent) >= size(members)' },
-  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 113, column: 5, text: 'due := {}', field: 'due' },
-  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 114, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
-  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 125, column: 21, text: 'isFull(h)' },
-  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 125, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
-  /* 160 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 133, column: 11, text: 'rest != [] and not isFull(host)' },
-  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 135, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
-  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 138, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
-  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 144, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != "notify"' },
-  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 145, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
-  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 147, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
-  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
-  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'steps := steps - { id }', field: 'steps' },
-  /* 168 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 162, column: 11, text: 'unblockedLasting() != {}' },
-  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 183, column: 10, text: 'requests != fencing', reason: 'it goes on' },
-  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 184, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 208, column: 8, text: 'plan.begins' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 209, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 221, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 5, text: 'steps := plan.steps', field: 'steps' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 235, column: 10, text: 'vacant[ticket] and not done' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 240, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 246, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 276, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 279, column: 8, text: 'job.task == "start" and job.name in locks' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 279, column: 52, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 282, column: 8, text: 'h in remotes' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 285, column: 8, text: 'route != None' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 285, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 287, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 288, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 291, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 292, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 293, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 305, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 307, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 309, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 317, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 318, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 331, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 332, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 213 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 337, column: 29, text: 'exposed' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 337, column: 43, text: 'Some(h) == place()' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 342, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 344, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 345, column: 9, text: 'released := true', field: 'released' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 356, column: 8, text: 'Some(host) == place()' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 356, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 361, column: 8, text: 'Some(host) == place()' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 361, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 368, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == -1', reason: 'no monitor is pending' },
-  /* 223 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 370, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 133 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 37, column: 5, text: 'aborted := true', field: 'stale' },
+  /* 134 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 38, column: 5, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 135 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 39, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 136 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 44, column: 5, text: 'replica.place.index := replica.place.index + 1', field: 'replica' },
+  /* 137 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 47, column: 8, text: 'not underWay() and (partial and not awaitsOnlyFencing() or idle() and exists _, done in vacant: not done)' },
+  /* 138 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 51, column: 8, text: 'nextExpiry != None and idle()' },
+  /* 139 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 52, column: 8, text: 'remotes != {} and idle()' },
+  /* 140 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 60, column: 8, text: 'ringProtocol >= identityProtocol' },
+  /* 141 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 75, column: 10, text: 'dissenter == None', reason: 'the status has to be exchanged again' },
+  /* 142 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 76, column: 10, text: 'not awaitingNodes or hasLeftoverWithoutTicket()', reason: 'the starting cluster still waits for its nodes' },
+  /* 143 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 77, column: 8, text: 'aborted' },
+  /* 144 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 78, column: 10, text: 'not awaitingSatellites', reason: 'satellites have yet to report' },
+  /* 145 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 79, column: 10, text: 'not awaitingTime', reason: 'the date rules may be outdated' },
+  /* 146 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 80, column: 8, text: 'aborted and not underWay()' },
+  /* 147 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 81, column: 8, text: 'aborted and underWay() and mayRunWithoutTicket(replica.cluster.cib)' },
+  /* 148 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 82, column: 11, text: 'aborted and not underWay()' },
+  /* 149 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 83, column: 8, text: 'aborted' },
+  /* 150 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 84, column: 7, text: 'due := {}', field: 'due' },
+  /* 151 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 85, column: 7, text: 'backlog := {}', field: 'backlog' },
+  /* 152 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 87, column: 10, text: 'not aborted', reason: 'actions are in flight' },
+  /* 153 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 90, column: 11, text: 'next != []' },
+  /* 154 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 95, column: 8, text: 'size(actions) > 1 and ringProtocol >= unfencingProtocol' },
+  /* 155 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 97, column: 10, text: 'size(absent) >= size(members)' },
+  /* 156 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 114, column: 5, text: 'due := {}', field: 'due' },
+  /* 157 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 115, column: 8, text: 'next != [] or index.flying != {} or exists id in index.fences: steps[id].begun' },
+  /* 158 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 126, column: 21, text: 'isFull(h)' },
+  /* 159 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 126, column: 34, text: 'backlog[h] := append(get(backlog, h) ?? [], id)', field: 'backlog' },
+  /* 160 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 134, column: 11, text: 'rest != [] and not isFull(host)' },
+  /* 161 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 136, column: 10, text: 'rest[0] in steps and not steps[rest[0]].begun' },
+  /* 162 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 139, column: 5, text: 'backlog := if rest == [] then backlog - { host } else backlog + { host: rest }', field: 'backlog' },
+  /* 163 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 145, column: 10, text: 'steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify' },
+  /* 164 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 146, column: 9, text: 'onlyNotified := false', field: 'onlyNotified' },
+  /* 165 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 148, column: 7, text: 'due := due + (get(index.followers, id) ?? {})', field: 'due' },
+  /* 166 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 149, column: 7, text: 'index := withoutStep(index, id, steps[id])', field: 'index' },
+  /* 167 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 150, column: 7, text: 'steps := steps - { id }', field: 'steps' },
+  /* 168 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 163, column: 11, text: 'unblockedLasting() != {}' },
+  /* 169 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'requests != fencing', reason: 'it goes on' },
+  /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 5, text: 'fencing := requests', field: 'fencing' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'plan.begins' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 5, text: 'steps := plan.steps', field: 'steps' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 236, column: 10, text: 'vacant[ticket] and not done' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 247, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 277, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 280, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 283, column: 8, text: 'h in remotes' },
+  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 286, column: 8, text: 'route != None' },
+  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 288, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 293, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 308, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 318, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 333, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 213 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 338, column: 29, text: 'exposed' },
+  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 43, text: 'Some(h) == place()' },
+  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 345, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 346, column: 9, text: 'released := true', field: 'released' },
+  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 357, column: 8, text: 'Some(host) == place()' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 357, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 362, column: 8, text: 'Some(host) == place()' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 362, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 369, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 223 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 371, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
   /* 224 */ { kind: 'assign', file, line: 205, column: 5, text: 'inherited := probes', field: 'inherited' },
   /* 225 */ { kind: 'assign', file, line: 206, column: 5, text: 'survived := sameBoot', field: 'survived' },
   /* 226 */ { kind: 'assign', file, line: 208, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
@@ -3920,27 +3928,27 @@ const sites: readonly Site[] = [
   /* 275 */ { kind: 'where', file, line: 272, column: 40, text: 'theirs == ring' },
   /* 276 */ { kind: 'assign', file, line: 281, column: 9, text: 'awaitingNodes := false', field: 'waits' },
   /* 277 */ { kind: 'assign', file, line: 282, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 105, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 107, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 121, column: 8, text: 'done and action != "on"' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 121, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 106, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 108, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 122, column: 8, text: 'done and action != "on"' },
+  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 122, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
   /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
   /* 283 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
   /* 284 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
   /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
   /* 286 */ { kind: 'when', file, line: 302, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 287 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 22, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 288 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 26, column: 33, text: 'node not in online()' },
-  /* 289 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 290 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 34, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 84, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 85, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 86, column: 8, text: 'phase == Acting' },
-  /* 295 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 90, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 92, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 93, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 99, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 287 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 288 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node not in online()' },
+  /* 289 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 290 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 35, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 86, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 87, column: 8, text: 'phase == Acting' },
+  /* 295 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 91, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 100, column: 5, text: 'restarting := completing', field: 'restarting' },
   /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
   /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
   /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 5, text: 'awaitingSatellites := true', field: 'held' },
@@ -3965,7 +3973,7 @@ const sites: readonly Site[] = [
   /* 320 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 83, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
   /* 321 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
   /* 322 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 46, column: 8, text: 'dissenter != None' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 31, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -4139,7 +4147,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: '3567b1d4c86bd148fd2c5ff5861786f18a32ebe83c4aade79851afc3ff079d5c',
+  hash: 'c20e1be02b093c37f05df4c264bc109c7530626aaa6851b87c16691c91431949',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

@@ -53,6 +53,7 @@ import {
   type Survey,
   SurveyShape,
 } from '../cluster/fencer.ts'
+import { runs } from '../cluster/history-entries.ts'
 import {
   type Cluster,
   type Execute,
@@ -64,11 +65,24 @@ import {
   type Planned,
   PlannedShape,
 } from '../cluster/messages.ts'
-import { type Instance, InstanceShape, type Job, type Own, nodeHistoryOf, runs, sorted } from '../cluster/outcomes.ts'
+import { type Instance, InstanceShape, type Job, type Own, nodeHistoryOf, sorted } from '../cluster/outcomes.ts'
 import { activeIn, isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { type PoweredOff, PoweredOffShape } from '../cluster/properties.ts'
 import { runScheduler, stepsIn } from '../cluster/steps.ts'
 import type { Cib, Failures, History, NodeEntry, Outcome } from '../policy/cib.ts'
+import {
+  exitNotRunning,
+  exitOk,
+  exitPromoted,
+  statusDone,
+  statusPending,
+  taskDemote,
+  taskMigrateTo,
+  taskMonitor,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 import type { Transition } from '../policy/scheduler.ts'
 import { emptyContext, merged, textValue } from '../policy/values.ts'
 import { type Regular, RegularShape } from '../totem/types.ts'
@@ -97,19 +111,19 @@ import { type Regular, RegularShape } from '../totem/types.ts'
 const file = 'spec/cluster/disruptions.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/disruptions.mu:31 */
+/** spec/cluster/disruptions.mu:33 */
 export type TrueRole = 'Inactive' | 'Running' | 'Primary'
 
 /**
  * The true state of an instance on a machine. `hasFailed`: its agent has failed there
  * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
- * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:36)
+ * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:38)
  */
 export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
 
 /**
  * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:39)
+ * (spec/cluster/disruptions.mu:41)
  */
 export type ConditionChanged = Rec & {
   readonly kind: 'ConditionChanged'
@@ -118,13 +132,13 @@ export type ConditionChanged = Rec & {
   readonly condition: Condition | null
 }
 
-/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:41) */
+/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:43) */
 export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
 
-/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:43) */
+/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:45) */
 export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
 
-/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:48) */
+/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:50) */
 export type Disruption =
   | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
   | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
@@ -132,7 +146,7 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
- * (spec/cluster/disruptions.mu:166)
+ * (spec/cluster/disruptions.mu:172)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -230,15 +244,15 @@ const History$ = maker<History>(
 )
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 
-/** spec/cluster/disruptions.mu:53 */
+/** spec/cluster/disruptions.mu:55 */
 export function disruptionBy(node: NodeId, job: Job): Disruption | null {
   const instance = Instance$({ name: job.name, number: job.number })
-  return among<string>(job.task, 'stop', 'migrate_to')
+  return among<string>(job.task, taskStop, taskMigrateTo)
     ? Stops$({ kind: 'Stops', node, instance })
-    : job.task === 'demote' ? Demotes$({ kind: 'Demotes', node, instance }) : null
+    : job.task === taskDemote ? Demotes$({ kind: 'Demotes', node, instance }) : null
 }
 
-/** spec/cluster/disruptions.mu:61 */
+/** spec/cluster/disruptions.mu:63 */
 export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let all: SortedSet<Disruption> = emptySet<Disruption>()
@@ -248,7 +262,7 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
       if (it.kind === 'Runs') {
         const { host: h2, job } = it
         if (has(nodes, h2)) {
-          const one = disruptionBy(valueAt(nodes, h2, '66:23'), job)
+          const one = disruptionBy(valueAt(nodes, h2, '68:23'), job)
           if (one !== null) {
             all = union(all, setOf<Disruption>([one]))
           } else {}
@@ -263,10 +277,10 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
     matched2: {
       if (it2.kind === 'Fences') {
         const { host: h3, action } = it2
-        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '68:92'))) {
+        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '70:92'))) {
           all = union(
             all,
-            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '69:35') })]),
+            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '71:35') })]),
           )
           break matched2
         }
@@ -279,29 +293,32 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-/** spec/cluster/disruptions.mu:77 */
+/** spec/cluster/disruptions.mu:79 */
 export function hasSucceeded(o: Outcome): boolean {
-  return o.status === 0 &&
-    (o.code === o.expected || o.task === 'monitor' && o.interval === 0 && among<number>(o.code, 0, 7, 8))
+  return o.status === statusDone &&
+    (o.code === o.expected ||
+      o.task === taskMonitor && o.interval === 0 && among<number>(o.code, exitOk, exitNotRunning, exitPromoted))
 }
 
-/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:81) */
+/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:87) */
 export function recordedRole(entries: List<Outcome>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
   return !hasSucceeded(o)
     ? null
-    : o.code === 7 || !runs(entries) ? 'Inactive' : o.code === 8 || o.task === 'promote' ? 'Primary' : 'Running'
+    : o.code === exitNotRunning || !runs(entries)
+        ? 'Inactive'
+        : o.code === exitPromoted || o.task === taskPromote ? 'Primary' : 'Running'
 }
 
-/** The operation that would have led to a role. (spec/cluster/disruptions.mu:91) */
+/** The operation that would have led to a role. (spec/cluster/disruptions.mu:97) */
 export function entryFor(role: TrueRole): Outcome {
   return Outcome$({
-    task: role === 'Primary' ? 'promote' : role === 'Running' ? 'start' : 'stop',
+    task: role === 'Primary' ? taskPromote : role === 'Running' ? taskStart : taskStop,
     interval: 0,
-    status: 0,
-    code: 0,
-    expected: 0,
+    status: statusDone,
+    code: exitOk,
+    expected: exitOk,
     call: 0,
     changed: null,
     latest: false,
@@ -313,7 +330,7 @@ export function entryFor(role: TrueRole): Outcome {
 
 /**
  * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
- * (spec/cluster/disruptions.mu:107)
+ * (spec/cluster/disruptions.mu:113)
  */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
@@ -331,17 +348,17 @@ export function correct(history: History, truth: Condition, configured: string):
 
 /**
  * The instances with an operation in flight, whose true state the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:116)
+ * (spec/cluster/disruptions.mu:122)
  */
 export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(
-    nodeHistoryOf(node).histories.items.filter(h => h.outcomes.items.some(o => o.status === -1)).map(
+    nodeHistoryOf(node).histories.items.filter(h => h.outcomes.items.some(o => o.status === statusPending)).map(
       h => Instance$({ name: h.name, number: h.number })
     ),
   )
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:124) */
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:130) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -353,8 +370,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '133:19').name === r.name &&
-                    itemAt(own.histories, i, '133:55').number === instance.number
+                  i => itemAt(own.histories, i, '139:19').name === r.name &&
+                    itemAt(own.histories, i, '139:55').number === instance.number
                 ),
               ),
             )
@@ -374,8 +391,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '146:30'), known, label),
-                  '146:22',
+                  correct(itemAt(own.histories, at2, '152:30'), known, label),
+                  '152:22',
                 ),
               })
             } else {
@@ -403,13 +420,13 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
 
 /**
  * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
- * (spec/cluster/disruptions.mu:163)
+ * (spec/cluster/disruptions.mu:169)
  */
 export function isDown(node: NodeEntry): boolean {
   return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
 }
 
-/** spec/cluster/disruptions.mu:168 */
+/** spec/cluster/disruptions.mu:174 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -426,11 +443,11 @@ export function reviewOf(
           cib.nodes,
           h,
           correctNode(
-            itemAt(cib.nodes, h, '175:19'),
+            itemAt(cib.nodes, h, '181:19'),
             cluster.cib,
-            dropKeys(valueAt(truth, n, '175:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '175:68'))),
+            dropKeys(valueAt(truth, n, '181:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '181:68'))),
           ),
-          '175:7',
+          '181:7',
         ),
       })
     }
@@ -444,7 +461,7 @@ export function reviewOf(
       n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
     ),
     setOf<NodeId>(
-      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '183:52'))).map(([n3, h2]) => n3),
+      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '189:52'))).map(([n3, h2]) => n3),
     ),
   )
   return Review$({ place, needless, rightlyFenced: fenced })
@@ -525,7 +542,7 @@ function react(name: string): Reaction<NoNeedlessDisruptionWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:204 */
+/** spec/cluster/disruptions.mu:210 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -545,13 +562,13 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:207 */
+/** spec/cluster/disruptions.mu:213 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:208 */
+/** spec/cluster/disruptions.mu:214 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node: NodeId): void {
   const { state } = x
   const joined = without(members, get(state.peers, node) ?? emptySet<NodeId>())
@@ -561,7 +578,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
       put(
         state.calls,
         node,
-        mapValues(valueAt(state.calls, node, '211:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
+        mapValues(valueAt(state.calls, node, '217:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
       ),
     )
   }
@@ -573,7 +590,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
   state.reviews = x.wrote(9, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:219) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:225) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(10, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -586,7 +603,7 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:229)
+ * (spec/cluster/disruptions.mu:235)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -619,10 +636,10 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '239:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '245:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:241 */
+/** spec/cluster/disruptions.mu:247 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(15, disruptionBy(node, job) !== null)) return x.refuse(15) // the action interrupts nothing
@@ -635,12 +652,12 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(18, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '247:57').needless, action))
+      x.assert(18, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '253:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:254 */
+/** spec/cluster/disruptions.mu:260 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -656,19 +673,19 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:258 */
+/** spec/cluster/disruptions.mu:264 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(20, emptySet<NodeId>())
   state.rebooted = x.wrote(21, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:262 */
+/** spec/cluster/disruptions.mu:268 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** spec/cluster/disruptions.mu:263 */
+/** spec/cluster/disruptions.mu:269 */
 function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }: FencingWanted, node: NodeId): void {
   const { state } = x
   state.unfencing = x.wrote(
@@ -679,16 +696,16 @@ function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }:
   )
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:267) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:273) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
   if (!x.asked(23, !has(state.unfencing, target))) return x.refuse(23) // unfencing disturbs nothing
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '269:49').rightlyFenced, target)
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '275:49').rightlyFenced, target)
   x.assert(24, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
   x.assert(25, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:273 */
+/** spec/cluster/disruptions.mu:279 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(26, action === 'reboot')) {
@@ -703,14 +720,14 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:276 */
+/** spec/cluster/disruptions.mu:282 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (!x.asked(28, get(state.calls, node) !== null)) return x.refuse(28) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
     if (!x.asked(29, has(targets, target))) return x.refuse(29) // the call was no reboot
-    if (x.asked(30, done2 && valueAt(targets, target, '278:17'))) {
+    if (x.asked(30, done2 && valueAt(targets, target, '284:17'))) {
       state.suspects = x.wrote(31, without(state.suspects, setOf<NodeId>([target])))
       state.rebooted = x.wrote(32, union(state.rebooted, setOf<NodeId>([target])))
     }
@@ -726,7 +743,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:250 */
+/** spec/cluster/disruptions.mu:256 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -740,40 +757,40 @@ const settings: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 251, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 252, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 205, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 207, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'if', file, line: 210, column: 8, text: 'node in calls' },
-  /* 5 */ { kind: 'assign', file, line: 211, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
-  /* 6 */ { kind: 'if', file, line: 213, column: 8, text: 'joined != {}' },
-  /* 7 */ { kind: 'assign', file, line: 214, column: 5, text: 'peers[node] := members', field: 'peers' },
-  /* 8 */ { kind: 'assign', file, line: 215, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 216, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 10 */ { kind: 'assign', file, line: 220, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 11 */ { kind: 'assign', file, line: 221, column: 5, text: 'peers := peers - { node }', field: 'peers' },
-  /* 12 */ { kind: 'assign', file, line: 222, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 13 */ { kind: 'assign', file, line: 223, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 14 */ { kind: 'assign', file, line: 235, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 15 */ { kind: 'when', file, line: 242, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 16 */ { kind: 'when', file, line: 242, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 17 */ { kind: 'when', file, line: 243, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 18 */ { kind: 'assert', file, line: 247, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 19 */ { kind: 'assign', file, line: 256, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 20 */ { kind: 'assign', file, line: 259, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 21 */ { kind: 'assign', file, line: 260, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 22 */ { kind: 'assign', file, line: 264, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
-  /* 23 */ { kind: 'when', file, line: 268, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
-  /* 24 */ { kind: 'assert', file, line: 270, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 25 */ { kind: 'assert', file, line: 271, column: 24, text: 'rightly or target not in rebooted' },
-  /* 26 */ { kind: 'if', file, line: 274, column: 8, text: 'action == "reboot"' },
-  /* 27 */ { kind: 'assign', file, line: 274, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 28 */ { kind: 'when', file, line: 277, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 29 */ { kind: 'when', file, line: 277, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 30 */ { kind: 'if', file, line: 278, column: 8, text: 'done and targets[target]' },
-  /* 31 */ { kind: 'assign', file, line: 279, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 32 */ { kind: 'assign', file, line: 280, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 33 */ { kind: 'assign', file, line: 282, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 257, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 258, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 211, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 213, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'if', file, line: 216, column: 8, text: 'node in calls' },
+  /* 5 */ { kind: 'assign', file, line: 217, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
+  /* 6 */ { kind: 'if', file, line: 219, column: 8, text: 'joined != {}' },
+  /* 7 */ { kind: 'assign', file, line: 220, column: 5, text: 'peers[node] := members', field: 'peers' },
+  /* 8 */ { kind: 'assign', file, line: 221, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 222, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 10 */ { kind: 'assign', file, line: 226, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 11 */ { kind: 'assign', file, line: 227, column: 5, text: 'peers := peers - { node }', field: 'peers' },
+  /* 12 */ { kind: 'assign', file, line: 228, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 13 */ { kind: 'assign', file, line: 229, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 14 */ { kind: 'assign', file, line: 241, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 15 */ { kind: 'when', file, line: 248, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 16 */ { kind: 'when', file, line: 248, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 17 */ { kind: 'when', file, line: 249, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 18 */ { kind: 'assert', file, line: 253, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 19 */ { kind: 'assign', file, line: 262, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 20 */ { kind: 'assign', file, line: 265, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 21 */ { kind: 'assign', file, line: 266, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 22 */ { kind: 'assign', file, line: 270, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
+  /* 23 */ { kind: 'when', file, line: 274, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
+  /* 24 */ { kind: 'assert', file, line: 276, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 25 */ { kind: 'assert', file, line: 277, column: 24, text: 'rightly or target not in rebooted' },
+  /* 26 */ { kind: 'if', file, line: 280, column: 8, text: 'action == "reboot"' },
+  /* 27 */ { kind: 'assign', file, line: 280, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 28 */ { kind: 'when', file, line: 283, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 29 */ { kind: 'when', file, line: 283, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 30 */ { kind: 'if', file, line: 284, column: 8, text: 'done and targets[target]' },
+  /* 31 */ { kind: 'assign', file, line: 285, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 32 */ { kind: 'assign', file, line: 286, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 33 */ { kind: 'assign', file, line: 288, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -808,12 +825,12 @@ const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:187 */
+/** spec/cluster/disruptions.mu:193 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '193237794daa7de8bb5d7665c67d22decc9e14b62c2a976559330c5fc07865d6',
+  hash: '536b0d6c00cf93d31a02343f21aca99322da5e50d153aec3c74d76fce1d48228',
   config: settings.fields,
   phases: [],
   state: rules.state,

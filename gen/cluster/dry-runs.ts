@@ -24,6 +24,7 @@ import {
   ContactLostShape,
 } from '../cluster/disruptions.ts'
 import { type Execute, ExecuteShape, type ParametersCompared, ParametersComparedShape } from '../cluster/messages.ts'
+import { taskDemote, taskMigrateTo, taskPromote, taskReloadAgent, taskStart, taskStop } from '../policy/ocf.ts'
 
 /**
  * The second half of the fifth guarantee (see `cluster/disruptions`): **without faults, a change does what its dry run said.**
@@ -35,19 +36,19 @@ import { type Execute, ExecuteShape, type ParametersCompared, ParametersCompared
 
 const file = 'spec/cluster/dry-runs.mu'
 
-/** An action that changes the role or the parameters of a resource on a node. (spec/cluster/dry-runs.mu:11) */
+/** An action that changes the role or the parameters of a resource on a node. (spec/cluster/dry-runs.mu:12) */
 export type RoleChange = Rec & { readonly node: NodeId; readonly resource: string; readonly task: string }
 
-/** A dry run has predicted these actions, and the change is about to be made. (spec/cluster/dry-runs.mu:15) */
+/** A dry run has predicted these actions, and the change is about to be made. (spec/cluster/dry-runs.mu:17) */
 export type Predicted = Rec & { readonly kind: 'Predicted'; readonly actions: SortedSet<RoleChange> }
 
 /**
  * Another event than the change has happened: a fault, another command, or a new promotion score.
- * (spec/cluster/dry-runs.mu:17)
+ * (spec/cluster/dry-runs.mu:19)
  */
 export type Interfered = Rec & { readonly kind: 'Interfered' }
 
-/** The cluster is idle again after the change. (spec/cluster/dry-runs.mu:19) */
+/** The cluster is idle again after the change. (spec/cluster/dry-runs.mu:21) */
 export type ChangeCompleted = Rec & { readonly kind: 'ChangeCompleted' }
 
 export const RoleChangeShape: RecordShape = {
@@ -74,9 +75,9 @@ export const ChangeCompletedShape: RecordShape = { kind: 'record', name: 'Change
 
 const RoleChange$ = maker<RoleChange>('node', 'resource', 'task')
 
-/** spec/cluster/dry-runs.mu:12 */
+/** spec/cluster/dry-runs.mu:13 */
 export function changesRole(task: string): boolean {
-  return among<string>(task, 'start', 'stop', 'promote', 'demote', 'migrate_to', 'reload-agent')
+  return among<string>(task, taskStart, taskStop, taskPromote, taskDemote, taskMigrateTo, taskReloadAgent)
 }
 
 export interface DryRunHoldsConfig {}
@@ -124,38 +125,38 @@ function react(name: string): Reaction<DryRunHoldsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/dry-runs.mu:27 */
+/** spec/cluster/dry-runs.mu:29 */
 function onPredicted(x: DryRunHoldsWork, { actions }: Predicted, node: NodeId): void {
   const { state } = x
   state.predicted = x.wrote(2, actions)
   state.outstanding = x.wrote(3, actions)
 }
 
-/** A fault ends the comparison. (spec/cluster/dry-runs.mu:32) */
+/** A fault ends the comparison. (spec/cluster/dry-runs.mu:34) */
 function onContactLost(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/dry-runs.mu:33 */
+/** spec/cluster/dry-runs.mu:35 */
 function onInterfered(x: DryRunHoldsWork, node: NodeId): void {
   forget(x)
 }
 
-/** spec/cluster/dry-runs.mu:34 */
+/** spec/cluster/dry-runs.mu:36 */
 function onConditionChanged(x: DryRunHoldsWork, { condition }: ConditionChanged, node: NodeId): void {
   if (x.asked(4, condition === null)) {
     forget(x)
   }
 }
 
-/** spec/cluster/dry-runs.mu:37 */
+/** spec/cluster/dry-runs.mu:39 */
 function onParametersCompared(x: DryRunHoldsWork, { change }: ParametersCompared, node: NodeId): void {
   if (x.asked(5, change === 'Same')) {
     forget(x)
   }
 }
 
-/** spec/cluster/dry-runs.mu:40 */
+/** spec/cluster/dry-runs.mu:42 */
 function onExecute(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, state.predicted !== null)) return x.refuse(6) // no dry run covers the action
@@ -163,20 +164,20 @@ function onExecute(x: DryRunHoldsWork, { job }: Execute, node: NodeId): void {
   if (actions !== null) {
     if (!x.asked(7, changesRole(job.task))) return x.refuse(7) // no dry run covers the action
     const action = RoleChange$({ node, resource: job.name, task: job.task })
-    const precedesStop = job.task === 'demote' && has(actions, alter(action, { task: 'stop' }))
+    const precedesStop = job.task === taskDemote && has(actions, alter(action, { task: taskStop }))
     x.assert(8, 'onlyAsPredicted', has(actions, action) || precedesStop)
     state.outstanding = x.wrote(9, without(state.outstanding, setOf<RoleChange>([action])))
   } else {}
 }
 
-/** spec/cluster/dry-runs.mu:48 */
+/** spec/cluster/dry-runs.mu:50 */
 function onChangeCompleted(x: DryRunHoldsWork, node: NodeId): void {
   const { state } = x
   x.assert(10, 'allAsPredicted', size(state.outstanding) === 0)
   forget(x)
 }
 
-/** spec/cluster/dry-runs.mu:52 */
+/** spec/cluster/dry-runs.mu:54 */
 function forget(x: DryRunHoldsWork): void {
   const { state } = x
   state.predicted = x.wrote(0, null)
@@ -190,17 +191,17 @@ const settings: Settings<DryRunHoldsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 53, column: 5, text: 'predicted := None', field: 'predicted' },
-  /* 1 */ { kind: 'assign', file, line: 54, column: 5, text: 'outstanding := {}', field: 'outstanding' },
-  /* 2 */ { kind: 'assign', file, line: 28, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
-  /* 3 */ { kind: 'assign', file, line: 29, column: 5, text: 'outstanding := actions', field: 'outstanding' },
-  /* 4 */ { kind: 'if', file, line: 35, column: 8, text: 'condition == None' },
-  /* 5 */ { kind: 'if', file, line: 38, column: 8, text: 'change == Same' },
-  /* 6 */ { kind: 'when', file, line: 41, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 7 */ { kind: 'when', file, line: 41, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
-  /* 8 */ { kind: 'assert', file, line: 45, column: 29, text: 'action in actions or precedesStop' },
-  /* 9 */ { kind: 'assign', file, line: 46, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
-  /* 10 */ { kind: 'assert', file, line: 49, column: 28, text: 'outstanding == {}' },
+  /* 0 */ { kind: 'assign', file, line: 55, column: 5, text: 'predicted := None', field: 'predicted' },
+  /* 1 */ { kind: 'assign', file, line: 56, column: 5, text: 'outstanding := {}', field: 'outstanding' },
+  /* 2 */ { kind: 'assign', file, line: 30, column: 5, text: 'predicted := Some(actions)', field: 'predicted' },
+  /* 3 */ { kind: 'assign', file, line: 31, column: 5, text: 'outstanding := actions', field: 'outstanding' },
+  /* 4 */ { kind: 'if', file, line: 37, column: 8, text: 'condition == None' },
+  /* 5 */ { kind: 'if', file, line: 40, column: 8, text: 'change == Same' },
+  /* 6 */ { kind: 'when', file, line: 43, column: 10, text: 'predicted is Some(actions) and changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 7 */ { kind: 'when', file, line: 43, column: 41, text: 'changesRole(job.task)', reason: 'no dry run covers the action' },
+  /* 8 */ { kind: 'assert', file, line: 47, column: 29, text: 'action in actions or precedesStop' },
+  /* 9 */ { kind: 'assign', file, line: 48, column: 5, text: 'outstanding := outstanding - { action }', field: 'outstanding' },
+  /* 10 */ { kind: 'assert', file, line: 51, column: 28, text: 'outstanding == {}' },
 ]
 
 const rules: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
@@ -213,12 +214,12 @@ const rules: Rules<DryRunHoldsConfig, DryRunHoldsState> = {
   draft: (before, write) => produce<DryRunHoldsState, Open<DryRunHoldsState>>(before, write),
 }
 
-/** spec/cluster/dry-runs.mu:21 */
+/** spec/cluster/dry-runs.mu:23 */
 export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: '0db96327e3c98febc78c46912391249de145db2162714c28499b9a7847215892',
+  hash: 'd6b6bd7ac3866cc9eb84193a4663aae2987ea92c9acfdd17755e736477c809dd',
   config: settings.fields,
   phases: [],
   state: rules.state,

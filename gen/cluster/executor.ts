@@ -75,6 +75,7 @@ import {
   sameResource,
 } from '../cluster/outcomes.ts'
 import { type Notice, NoticeShape, recoveryHintsOn, settlingStopsDue } from '../cluster/recovery.ts'
+import { statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop } from '../policy/ocf.ts'
 
 /**
  * The local executor, in the role of pacemaker-execd. It serialises the operations of each resource, repeats recurring monitors, and
@@ -92,7 +93,7 @@ const { delay, int, valueAt } = partialOps(file)
 
 /**
  * Supplies the recovery hint for a stop on a satellite, which has no transition to compute it from.
- * (spec/cluster/executor.mu:17)
+ * (spec/cluster/executor.mu:18)
  */
 export type Noticed = Rec & { readonly kind: 'Noticed'; readonly job: Job; readonly notice: Notice }
 
@@ -111,17 +112,17 @@ const Finished$ = maker<Finished>('kind', 'job', 'ending')
 const Run$ = maker<Run>('kind', 'job', 'notice')
 const Released$ = maker<Released>('kind')
 
-/** spec/cluster/executor.mu:19 */
+/** spec/cluster/executor.mu:20 */
 export function instanceOfJob(job: Job): Instance {
   return Instance$({ name: job.name, number: job.number })
 }
 
-/** spec/cluster/executor.mu:23 */
+/** spec/cluster/executor.mu:24 */
 export function jobsOfInstance(jobs: SortedMap<Instance, List<Job>>, job: Job): List<Job> {
   return get(jobs, instanceOfJob(job)) ?? List.of<Job>()
 }
 
-/** spec/cluster/executor.mu:24 */
+/** spec/cluster/executor.mu:25 */
 export function withJobs(
   jobs: SortedMap<Instance, List<Job>>,
   job: Job,
@@ -132,17 +133,17 @@ export function withJobs(
     : merge(jobs, mapOf<Instance, List<Job>>([[instanceOfJob(job), now]]))
 }
 
-/** spec/cluster/executor.mu:26 */
+/** spec/cluster/executor.mu:27 */
 export function has_(jobs: SortedMap<Instance, List<Job>>, job: Job): boolean {
   return jobsOfInstance(jobs, job).items.some(j => same(j, job))
 }
 
-/** spec/cluster/executor.mu:27 */
+/** spec/cluster/executor.mu:28 */
 export function plus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, append(jobsOfInstance(jobs, job), job))
 }
 
-/** spec/cluster/executor.mu:28 */
+/** spec/cluster/executor.mu:29 */
 export function minus(jobs: SortedMap<Instance, List<Job>>, job: Job): SortedMap<Instance, List<Job>> {
   return withJobs(jobs, job, new List<Job>(jobsOfInstance(jobs, job).items.filter(j => !same(j, job))))
 }
@@ -215,7 +216,7 @@ function react(name: string): Reaction<ExecutorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/executor.mu:48 */
+/** spec/cluster/executor.mu:49 */
 function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   const { state } = x
   state.notices = x.wrote(
@@ -230,7 +231,7 @@ function onPlanned(x: ExecutorWork, { transition, host }: Planned): void {
   }
 }
 
-/** spec/cluster/executor.mu:53 */
+/** spec/cluster/executor.mu:54 */
 function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
   const { state } = x
   state.notices = x.wrote(16, put(state.notices, job, notice))
@@ -238,11 +239,11 @@ function onNoticed(x: ExecutorWork, { job, notice }: Noticed): void {
 
 /**
  * A comparison of parameters calls no agent, so it does not wait for other operations.
- * (spec/cluster/executor.mu:56)
+ * (spec/cluster/executor.mu:57)
  */
 function onExecute(x: ExecutorWork, { job }: Execute): void {
   const { state } = x
-  if (x.asked(17, job.task === 'compare')) {
+  if (x.asked(17, job.task === taskCompare)) {
     x.emit(CompareParameters$({ kind: 'CompareParameters', job }))
     return
   }
@@ -257,27 +258,27 @@ function onExecute(x: ExecutorWork, { job }: Execute): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:68 */
+/** spec/cluster/executor.mu:69 */
 function onParametersCompared(x: ExecutorWork, { job, change }: ParametersCompared): void {
   x.emit(Finished$({
     kind: 'Finished',
     job,
-    ending: Ending$({ status: 0, code: size(before(comparisons, change)), at: 0, reason: '' }),
+    ending: Ending$({ status: statusDone, code: size(before(comparisons, change)), at: 0, reason: '' }),
   }))
 }
 
-/** spec/cluster/executor.mu:71 */
+/** spec/cluster/executor.mu:72 */
 function onCancelRecurring(x: ExecutorWork, { job }: CancelRecurring): void {
   const { state } = x
   cancelRecurring(x, new List<Job>(jobsOfInstance(state.recurring, job).items.filter(j => j.interval === job.interval)))
 }
 
-/** spec/cluster/executor.mu:74 */
+/** spec/cluster/executor.mu:75 */
 function onAgain(x: ExecutorWork, { job }: Again): void {
   run(x, job)
 }
 
-/** spec/cluster/executor.mu:96 */
+/** spec/cluster/executor.mu:97 */
 function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   const { state } = x
   if (!x.asked(21, has_(state.running, job))) return x.refuse(21) // the operation is not running
@@ -300,21 +301,21 @@ function onEnded(x: ExecutorWork, { job, ending }: Ended): void {
   release(x)
 }
 
-/** spec/cluster/executor.mu:117 */
+/** spec/cluster/executor.mu:118 */
 function onDrain(x: ExecutorWork): void {
   const { state } = x
   state.draining = x.wrote(25, true)
   release(x)
 }
 
-/** spec/cluster/executor.mu:132 */
+/** spec/cluster/executor.mu:133 */
 function onSettles(x: ExecutorWork, { job }: Settles): void {
   const { state } = x
   if (!x.asked(26, announcesRestart(x, job))) return x.refuse(26) // the stop announced no local restart
   state.promised = x.wrote(27, union(only(state.promised, j => !sameResource(j, job)), setOf<Job>([job])))
 }
 
-/** Cancels recurring operations. (spec/cluster/executor.mu:77) */
+/** Cancels recurring operations. (spec/cluster/executor.mu:78) */
 function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   const { state } = x
   for (const job of jobs.items) {
@@ -324,7 +325,7 @@ function cancelRecurring(x: ExecutorWork, jobs: List<Job>): void {
   }
 }
 
-/** spec/cluster/executor.mu:85 */
+/** spec/cluster/executor.mu:86 */
 function run(x: ExecutorWork, job: Job): void {
   const { state } = x
   if (x.asked(2, jobsOfInstance(state.running, job).items.some(j => !yieldsTo(j, job)))) {
@@ -337,23 +338,23 @@ function run(x: ExecutorWork, job: Job): void {
 
 /**
  * Passes a result to the controller, and schedules the next run of a recurring operation.
- * (spec/cluster/executor.mu:109)
+ * (spec/cluster/executor.mu:110)
  */
 function report(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
-  if (!x.asked(5, job.task !== 'settle')) return // the result of a settling stop is not recorded
+  if (!x.asked(5, job.task !== taskSettle)) return // the result of a settling stop is not recorded
   // it was cancelled meanwhile, and has found no failure
   if (!x.asked(
     6,
-    job.interval === 0 || has_(state.recurring, job) || ending.status === 0 && failed(job, ending),
+    job.interval === 0 || has_(state.recurring, job) || ending.status === statusDone && failed(job, ending),
   )) return
   if (x.asked(7, has_(state.recurring, job))) {
-    x.arm(again(job), delay(int(job.interval * 1, '113:51'), '113:30'))
+    x.arm(again(job), delay(int(job.interval * 1, '114:51'), '114:30'))
   }
   x.emit(Finished$({ kind: 'Finished', job, ending }))
 }
 
-/** spec/cluster/executor.mu:121 */
+/** spec/cluster/executor.mu:122 */
 function release(x: ExecutorWork): void {
   const { state } = x
   // it stays
@@ -364,11 +365,14 @@ function release(x: ExecutorWork): void {
 
 /**
  * An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
- * (spec/cluster/executor.mu:138)
+ * (spec/cluster/executor.mu:139)
  */
 function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): void {
   const { state } = x
-  if (x.asked(10, job.task === 'start' && !failed(job, ending) || job.task === 'stop' && !announcesRestart(x, job))) {
+  if (x.asked(
+    10,
+    job.task === taskStart && !failed(job, ending) || job.task === taskStop && !announcesRestart(x, job),
+  )) {
     state.promised = x.wrote(11, only(state.promised, j => !sameResource(j, job)))
   }
   state.notices = x.wrote(12, dropKeys(state.notices, setOf<Job>([job])))
@@ -376,11 +380,11 @@ function updateAnnouncedRestarts(x: ExecutorWork, job: Job, ending: Ending): voi
 
 /**
  * Runs a settling stop, which informs the agent that the announced restart will not happen.
- * (spec/cluster/executor.mu:146)
+ * (spec/cluster/executor.mu:147)
  */
 function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
   const { state } = x
-  const job = alter(stop, { task: 'settle' })
+  const job = alter(stop, { task: taskSettle })
   state.promised = x.wrote(13, without(state.promised, setOf<Job>([stop])))
   state.notices = x.wrote(14, put(state.notices, job, notice))
   run(x, job)
@@ -388,15 +392,15 @@ function settle(x: ExecutorWork, stop: Job, notice: Notice): void {
 
 /**
  * Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
- * (spec/cluster/executor.mu:94)
+ * (spec/cluster/executor.mu:95)
  */
 function yieldsTo(current: Job, next: Job): boolean {
-  return current.interval > 0 && among<string>(next.task, 'stop', 'demote')
+  return current.interval > 0 && among<string>(next.task, taskStop, taskDemote)
 }
 
-/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:130) */
+/** Whether the hint for this stop announces a restart on this node. (spec/cluster/executor.mu:131) */
 function announcesRestart({ state }: ExecutorReading, job: Job): boolean {
-  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '130:66').planned === 'Local'
+  return has(keysOf(state.notices), job) && valueAt(state.notices, job, '131:66').planned === 'Local'
 }
 
 const settings: Settings<ExecutorConfig> = {
@@ -406,34 +410,34 @@ const settings: Settings<ExecutorConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 80, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
-  /* 1 */ { kind: 'assign', file, line: 81, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
-  /* 2 */ { kind: 'if', file, line: 86, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
-  /* 3 */ { kind: 'assign', file, line: 87, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
-  /* 4 */ { kind: 'assign', file, line: 89, column: 7, text: 'running := plus(running, job)', field: 'running' },
-  /* 5 */ { kind: 'when', file, line: 110, column: 10, text: 'job.task != "settle"', reason: 'the result of a settling stop is not recorded' },
-  /* 6 */ { kind: 'when', file, line: 111, column: 10, text: 'job.interval == 0 or has(recurring, job) or ending.status == 0 and failed(job, ending)', reason: 'it was cancelled meanwhile, and has found no failure' },
-  /* 7 */ { kind: 'if', file, line: 113, column: 8, text: 'has(recurring, job)' },
-  /* 8 */ { kind: 'when', file, line: 122, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
-  /* 9 */ { kind: 'assign', file, line: 123, column: 5, text: 'draining := false', field: 'draining' },
-  /* 10 */ { kind: 'if', file, line: 139, column: 8, text: 'job.task == "start" and not failed(job, ending) or job.task == "stop" and not announcesRestart(job)' },
-  /* 11 */ { kind: 'assign', file, line: 140, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
-  /* 12 */ { kind: 'assign', file, line: 142, column: 5, text: 'notices := notices - { job }', field: 'notices' },
-  /* 13 */ { kind: 'assign', file, line: 148, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
-  /* 14 */ { kind: 'assign', file, line: 149, column: 5, text: 'notices[job] := notice', field: 'notices' },
-  /* 15 */ { kind: 'assign', file, line: 49, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
-  /* 16 */ { kind: 'assign', file, line: 53, column: 34, text: 'notices[job] := notice', field: 'notices' },
-  /* 17 */ { kind: 'if', file, line: 57, column: 8, text: 'job.task == "compare"' },
-  /* 18 */ { kind: 'if', file, line: 61, column: 8, text: 'job.interval > 0' },
-  /* 19 */ { kind: 'assign', file, line: 62, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
-  /* 20 */ { kind: 'if', file, line: 63, column: 15, text: 'cancelsMonitors(job)' },
-  /* 21 */ { kind: 'when', file, line: 97, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
-  /* 22 */ { kind: 'assign', file, line: 98, column: 5, text: 'running := minus(running, job)', field: 'running' },
-  /* 23 */ { kind: 'where', file, line: 101, column: 60, text: 'jobsOfInstance(running, job) == []' },
-  /* 24 */ { kind: 'assign', file, line: 102, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
-  /* 25 */ { kind: 'assign', file, line: 118, column: 5, text: 'draining := true', field: 'draining' },
-  /* 26 */ { kind: 'when', file, line: 133, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
-  /* 27 */ { kind: 'assign', file, line: 134, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
+  /* 0 */ { kind: 'assign', file, line: 81, column: 7, text: 'recurring := minus(recurring, job)', field: 'recurring' },
+  /* 1 */ { kind: 'assign', file, line: 82, column: 7, text: 'queue := minus(queue, job)', field: 'queue' },
+  /* 2 */ { kind: 'if', file, line: 87, column: 8, text: 'exists j in jobsOfInstance(running, job): not yieldsTo(j, job)' },
+  /* 3 */ { kind: 'assign', file, line: 88, column: 7, text: 'queue := plus(queue, job)', field: 'queue' },
+  /* 4 */ { kind: 'assign', file, line: 90, column: 7, text: 'running := plus(running, job)', field: 'running' },
+  /* 5 */ { kind: 'when', file, line: 111, column: 10, text: 'job.task != taskSettle', reason: 'the result of a settling stop is not recorded' },
+  /* 6 */ { kind: 'when', file, line: 112, column: 10, text: 'job.interval == 0 or has(recurring, job) or ending.status == statusDone and failed(job, ending)', reason: 'it was cancelled meanwhile, and has found no failure' },
+  /* 7 */ { kind: 'if', file, line: 114, column: 8, text: 'has(recurring, job)' },
+  /* 8 */ { kind: 'when', file, line: 123, column: 10, text: 'draining and no _, all in running: exists j in all: j.interval == 0', reason: 'it stays' },
+  /* 9 */ { kind: 'assign', file, line: 124, column: 5, text: 'draining := false', field: 'draining' },
+  /* 10 */ { kind: 'if', file, line: 140, column: 8, text: 'job.task == taskStart and not failed(job, ending) or job.task == taskStop and not announcesRestart(job)' },
+  /* 11 */ { kind: 'assign', file, line: 141, column: 7, text: 'promised := { j for j in promised where not sameResource(j, job) }', field: 'promised' },
+  /* 12 */ { kind: 'assign', file, line: 143, column: 5, text: 'notices := notices - { job }', field: 'notices' },
+  /* 13 */ { kind: 'assign', file, line: 149, column: 5, text: 'promised := promised - { stop }', field: 'promised' },
+  /* 14 */ { kind: 'assign', file, line: 150, column: 5, text: 'notices[job] := notice', field: 'notices' },
+  /* 15 */ { kind: 'assign', file, line: 50, column: 5, text: 'notices := recoveryHintsOn(transition, host) + { j: n for j, n in notices where has(running, j) or has(queue, j) }', field: 'notices' },
+  /* 16 */ { kind: 'assign', file, line: 54, column: 34, text: 'notices[job] := notice', field: 'notices' },
+  /* 17 */ { kind: 'if', file, line: 58, column: 8, text: 'job.task == taskCompare' },
+  /* 18 */ { kind: 'if', file, line: 62, column: 8, text: 'job.interval > 0' },
+  /* 19 */ { kind: 'assign', file, line: 63, column: 7, text: 'recurring := withJobs(recurring, job, toList(toSet(jobsOfInstance(recurring, job)) + { job }))', field: 'recurring' },
+  /* 20 */ { kind: 'if', file, line: 64, column: 15, text: 'cancelsMonitors(job)' },
+  /* 21 */ { kind: 'when', file, line: 98, column: 10, text: 'has(running, job)', reason: 'the operation is not running' },
+  /* 22 */ { kind: 'assign', file, line: 99, column: 5, text: 'running := minus(running, job)', field: 'running' },
+  /* 23 */ { kind: 'where', file, line: 102, column: 60, text: 'jobsOfInstance(running, job) == []' },
+  /* 24 */ { kind: 'assign', file, line: 103, column: 7, text: 'queue := minus(queue, next)', field: 'queue' },
+  /* 25 */ { kind: 'assign', file, line: 119, column: 5, text: 'draining := true', field: 'draining' },
+  /* 26 */ { kind: 'when', file, line: 134, column: 10, text: 'announcesRestart(job)', reason: 'the stop announced no local restart' },
+  /* 27 */ { kind: 'assign', file, line: 135, column: 5, text: 'promised := { j for j in promised where not sameResource(j, job) } + { job }', field: 'promised' },
 ]
 
 const rules: Rules<ExecutorConfig, ExecutorState> = {
@@ -454,7 +458,7 @@ const rules: Rules<ExecutorConfig, ExecutorState> = {
   draft: (before, write) => produce<ExecutorState, Open<ExecutorState>>(before, write),
 }
 
-/** spec/cluster/executor.mu:30 */
+/** spec/cluster/executor.mu:31 */
 export const Executor: Machine<ExecutorConfig, ExecutorState, {
   hears: Planned | Noticed | Execute | ParametersCompared | CancelRecurring | Ended | Drain | Settles,
   emits: Run | Finished | Released | CompareParameters,
@@ -463,7 +467,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: '477e3f9dc653fd1fe2f1c4048cd6ce3b95b6059d662f60b8f326c3a75c1688bc',
+  hash: 'f8175ddeaeb371a42570eea29364ee177dfbc4c318dffd8a1a27417d4ccca43c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -6,6 +6,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import type { Device } from '../cluster/fence-levels.ts'
 import type { Cib, ResourceEntry } from '../policy/cib.ts'
+import { exitOk } from '../policy/ocf.ts'
 import { type Value, emptyContext, merged } from '../policy/values.ts'
 
 /**
@@ -24,7 +25,7 @@ const { int, itemAt, round } = partialOps(file)
  * - `plugs`: the values of `plug`, and of the parameter that `pcmk_host_argument` names.
  * - `provides`: the meta-attribute of that name.
  * - `remapped`: the result of `remappedActions`.
- * - `onTimeout`: `pcmk_on_timeout`. (spec/cluster/fence-devices.mu:28)
+ * - `onTimeout`: `pcmk_on_timeout`. (spec/cluster/fence-devices.mu:29)
  */
 export type DeviceSettings = Rec & {
   readonly name: string
@@ -38,7 +39,7 @@ export type DeviceSettings = Rec & {
 
 /**
  * The `actions` in an agent's metadata, and those of them that it marks as `automatic` or `on_target`.
- * (spec/cluster/fence-devices.mu:39)
+ * (spec/cluster/fence-devices.mu:40)
  */
 export type Abilities = Rec & {
   readonly actions: SortedSet<string>
@@ -46,7 +47,7 @@ export type Abilities = Rec & {
   readonly onTarget: SortedSet<string>
 }
 
-/** The runtime draws the delay from this range. (spec/cluster/fence-devices.mu:80) */
+/** The runtime draws the delay from this range. (spec/cluster/fence-devices.mu:81) */
 export type DelayRange = Rec & { readonly least: number; readonly most: number }
 
 export const DeviceSettingsShape: RecordShape = {
@@ -96,6 +97,8 @@ const Device$ = maker<Device>(
 )
 const DelayRange$ = maker<DelayRange>('least', 'most')
 
+export const exitPoweredOff: number = 2
+
 /** A call of `on` starts within this time of its proposal, or not at all (see `cluster/fencer/consent`). */
 export const consentLasts: number = 10000
 
@@ -105,16 +108,16 @@ export const retryDelay: number = 1000
 
 /**
  * A device's meta-attribute `provides`, which it may inherit from its group, its clone or rsc_defaults.
- * (spec/cluster/fence-devices.mu:9)
+ * (spec/cluster/fence-devices.mu:10)
  */
 export function providedBy(cib: Cib, device: ResourceEntry): string | null {
   const context = alter(emptyContext, { class: device.class, provider: device.provider, type: device.type })
   let meta: SortedMap<string, Value> = merged(device.meta, context)
   let ancestor: number | null = device.parent
   for (let turn = 0; ancestor !== null; turn++) {
-    round(turn, 10, '13:3')
-    meta = merge(merged(itemAt(cib.resources, ancestor ?? 0, '14:20').meta, context), meta)
-    ancestor = itemAt(cib.resources, ancestor ?? 0, '15:17').parent
+    round(turn, 10, '14:3')
+    meta = merge(merged(itemAt(cib.resources, ancestor ?? 0, '15:20').meta, context), meta)
+    ancestor = itemAt(cib.resources, ancestor ?? 0, '16:17').parent
   }
   const given2 = get(merge(merged(cib.resourceDefaults, context), meta), 'provides')
   if (given2 !== null) return given2.text
@@ -123,7 +126,7 @@ export function providedBy(cib: Cib, device: ResourceEntry): string | null {
 
 /**
  * The values of `pcmk_ACTION_action` by action, completed from the obsolete parameter `action` as in Pacemaker.
- * (spec/cluster/fence-devices.mu:42)
+ * (spec/cluster/fence-devices.mu:43)
  */
 export function remappedActions(explicit: SortedMap<string, string>, action: string): SortedMap<string, string> {
   return action === '' || action === 'reboot'
@@ -131,7 +134,7 @@ export function remappedActions(explicit: SortedMap<string, string>, action: str
     : merge(mapOf<string, string>([['reboot', action], ['off', action]]), explicit)
 }
 
-/** spec/cluster/fence-devices.mu:45 */
+/** spec/cluster/fence-devices.mu:46 */
 export function withAbilities(device: Device, abilities: Abilities): Device {
   return alter(device, {
     actions: abilities.actions,
@@ -142,7 +145,7 @@ export function withAbilities(device: Device, abilities: Abilities): Device {
 
 /**
  * Describes a device for one target. `names` are those of all nodes, and `actions` those in the agent's metadata.
- * (spec/cluster/fence-devices.mu:53)
+ * (spec/cluster/fence-devices.mu:54)
  */
 export function deviceFor(
   settings: DeviceSettings,
@@ -164,14 +167,14 @@ export function deviceFor(
   })
 }
 
-/** Whether an action only asks if the device knows the target. (spec/cluster/fence-devices.mu:69) */
+/** Whether an action only asks if the device knows the target. (spec/cluster/fence-devices.mu:70) */
 export function isQuery(action: string): boolean {
   return action === 'list' || action === 'status'
 }
 
 /**
  * The agent's name for an action. Any unknown value of `stonith-action` means a reboot.
- * (spec/cluster/fence-devices.mu:72)
+ * (spec/cluster/fence-devices.mu:73)
  */
 export function agentActionOf(action: string): string {
   return among<string>(action, 'off', 'on') || isQuery(action) ? action : action === 'poweroff' ? 'off' : 'reboot'
@@ -179,7 +182,7 @@ export function agentActionOf(action: string): string {
 
 /**
  * An agent that cannot reboot switches the node off. `canReboot` is `None` if its metadata could not be read.
- * (spec/cluster/fence-devices.mu:76)
+ * (spec/cluster/fence-devices.mu:77)
  */
 export function supportedAction(action: string, canReboot: boolean | null): string {
   return action === 'reboot' && canReboot === false ? 'off' : action
@@ -187,7 +190,7 @@ export function supportedAction(action: string, canReboot: boolean | null): stri
 
 /**
  * The delay before a node is fenced: `pcmk_delay_base`, extended at random up to `pcmk_delay_max`. It keeps two nodes from fencing each
- * other at the same time. (spec/cluster/fence-devices.mu:84)
+ * other at the same time. (spec/cluster/fence-devices.mu:85)
  */
 export function delayRange(action: string, base: number | null, maximum: number | null): DelayRange {
   const least2 = base ?? 0
@@ -204,16 +207,16 @@ export function delayRange(action: string, base: number | null, maximum: number 
 
 /**
  * Whether an agent's exit code means success. `status` exits with 2 for a plug that is off.
- * (spec/cluster/fence-devices.mu:94)
+ * (spec/cluster/fence-devices.mu:95)
  */
 export function isSuccessfulExit(action: string, code: number): boolean {
-  return code === 0 || action === 'status' && code === 2
+  return code === exitOk || action === 'status' && code === exitPoweredOff
 }
 
 /**
  * Whether a failed attempt is repeated: up to `pcmk_ACTION_retries` attempts in all, while over 30 % of the timeout is left.
- * (spec/cluster/fence-devices.mu:103)
+ * (spec/cluster/fence-devices.mu:105)
  */
 export function mayRetry(attempt: number, attempts: number | null, elapsed: number, timeout: number): boolean {
-  return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '104:45') < int(7 * timeout, '104:60')
+  return attempt < (attempts ?? defaultAttempts) && int(10 * elapsed, '106:45') < int(7 * timeout, '106:60')
 }

@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '64c04c5373fbf398885c1e5e216e13e98eac4779e6842694d52ccace88d5455f',
+  hash: '25a36d27e624ee8dcc641085ee5a7a26acf8832eb2800c00c96e2891ea5938d5',
   config: settings.fields,
   phases: [],
   state: rules.state,

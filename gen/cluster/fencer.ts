@@ -1633,7 +1633,7 @@ export const Fencer: Machine<FencerConfig, FencerState, {
   kind: 'machine',
   name: 'Fencer',
   module: 'cluster/fencer',
-  hash: 'a8778b97ee99f322e0cbc2d5daec56729064eef9a7023f6a7231d53843e06454',
+  hash: 'c21571f5e7cc4bfacefae0be2e4d02af4961e584a2a7c423d49338f5339390b7',
   config: settings.fields,
   phases: [],
   state: rules.state,

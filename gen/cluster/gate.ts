@@ -29,23 +29,29 @@ import {
   isUnaccountedFor,
   pendingMigrationTarget,
 } from '../cluster/gate/memory.ts'
+import { isActionEntry, isMonitorEntry, lastAction, showsFailure } from '../cluster/history-entries.ts'
 import { type Cluster, ClusterShape } from '../cluster/messages.ts'
 import { migratable } from '../cluster/migration.ts'
-import {
-  type Job,
-  JobShape,
-  historyOf,
-  isActionEntry,
-  isConfigured,
-  isMonitorEntry,
-  lastAction,
-  nodeHistoryOf,
-  showsFailure,
-} from '../cluster/outcomes.ts'
+import { type Job, JobShape, historyOf, isConfigured, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
 import { dependents } from '../cluster/ticket-loss.ts'
 import type { Outcome, Ticket } from '../policy/cib.ts'
 import type { Opposites } from '../policy/constraints/unowned.ts'
+import {
+  exitInvalidParameter,
+  exitNotInstalled,
+  roleShownBy,
+  statusDone,
+  statusNotInstalled,
+  statusPending,
+  taskDemote,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 import { promoted, started, stopped } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 
@@ -71,7 +77,7 @@ const { int, itemAt, max, valueAt } = partialOps(file)
 
 /**
  * What the gate knows. A fence device may still reset the members in `rebooting`. The satellites in `excused` are in their grace
- * period, and have stopped everything that the configuration bans from them. (spec/cluster/gate.mu:30)
+ * period, and have stopped everything that the configuration bans from them. (spec/cluster/gate.mu:32)
  */
 export type GateView = Rec & {
   readonly cluster: Cluster
@@ -80,7 +86,7 @@ export type GateView = Rec & {
   readonly memory: GateMemory
 }
 
-/** spec/cluster/gate.mu:32 */
+/** spec/cluster/gate.mu:34 */
 export type Refusal =
   | Rec & { readonly kind: 'NotConfigured' }
   | Rec & { readonly kind: 'NotMigratable' }
@@ -94,7 +100,7 @@ export type Refusal =
   | Rec & { readonly kind: 'OppositeMayBeActive'; readonly resource: string }
   | Rec & { readonly kind: 'MayBeActiveOn'; readonly nodes: SortedSet<NodeId> }
 
-/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:46) */
+/** Every member emits this when the gate refuses an action of `node`. (spec/cluster/gate.mu:48) */
 export type ActivationRefused = Rec & {
   readonly kind: 'ActivationRefused'
   readonly node: NodeId
@@ -156,40 +162,40 @@ const WithoutQuorum$ = maker<Refusal>('kind')
 const OppositeMayBeActive$ = maker<Refusal>('kind', 'resource')
 const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 
-/** spec/cluster/gate.mu:48 */
+/** spec/cluster/gate.mu:50 */
 export function isActivation(job: Job): boolean {
-  return among<string>(job.task, 'start', 'promote', 'migrate_to', 'migrate_from')
+  return among<string>(job.task, taskStart, taskPromote, taskMigrateTo, taskMigrateFrom)
 }
 
 /**
  * Why `node` must not run an activation. `target` is where the resource would become active, which is `node` except for `migrate_to`.
- * (spec/cluster/gate.mu:51)
+ * (spec/cluster/gate.mu:53)
  */
 export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId): Refusal | null {
   const cib = view.cluster.cib
   const here = Slot$({ node, number: job.number })
-  if (job.task === 'migrate_from') {
+  if (job.task === taskMigrateFrom) {
     return isArrivingAt(view, job, node) ? null : NoMigrationToComplete$({ kind: 'NoMigrationToComplete' })
   }
   if (!isConfigured(job, cib)) {
     return NotConfigured$({ kind: 'NotConfigured' })
   }
   const limits = limitsOf(cib, job.name)
-  const role: number = job.task === 'promote' ? promoted : started
-  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '61:42') === 0) {
+  const role: number = job.task === taskPromote ? promoted : started
+  if (!has(limits.numbers, job.number) || valueAt(limits.most, role, '63:42') === 0) {
     return NotConfigured$({ kind: 'NotConfigured' })
   }
-  if (job.task === 'migrate_to' && (!has(migratable(cib), job.name) || size(limits.tickets) !== 0)) {
+  if (job.task === taskMigrateTo && (!has(migratable(cib), job.name) || size(limits.tickets) !== 0)) {
     return NotMigratable$({ kind: 'NotMigratable' })
   }
   if (!isAvailable(view, limits, target)) {
     return NodeUnavailable$({ kind: 'NodeUnavailable' })
   }
-  if (entriesAt(view, job, here).items.some(o => isActionEntry(o) && o.status === -1)) {
+  if (entriesAt(view, job, here).items.some(o => isActionEntry(o) && o.status === statusPending)) {
     return ActionPending$({ kind: 'ActionPending' })
   }
   const present = highestRoleAt(view, limits, job, here)
-  if (present > role || present === stopped && job.task !== 'start') {
+  if (present > role || present === stopped && job.task !== taskStart) {
     return WrongRole$({ kind: 'WrongRole' })
   }
   for (const t of limits.tickets.items) {
@@ -216,14 +222,14 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
   }
   const nodes = setOf<NodeId>(
     pairs(view.cluster.hosts).filter(
-      ([n, h]) => isOnline(itemAt(cib.nodes, h, '95:65')) || limits.fencing && !recovering
+      ([n, h]) => isOnline(itemAt(cib.nodes, h, '97:65')) || limits.fencing && !recovering
     ).map(([n, h]) => n),
   )
   const name2 = first(activeOpposites(view, limits, job, role, nodes))
   if (name2 !== null) {
     return OppositeMayBeActive$({ kind: 'OppositeMayBeActive', resource: name2 })
   } else {}
-  if (valueAt(limits.most, role, '99:6') >= int(size(view.cluster.hosts) * size(numbers), '99:27')) {
+  if (valueAt(limits.most, role, '101:6') >= int(size(view.cluster.hosts) * size(numbers), '101:27')) {
     return null
   }
   const others = without(
@@ -235,8 +241,8 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
     s2 => !others.items.some(t3 => t3.number === s2.number && isMigratingTo(view, job, s2, t3.node)),
   )
   const most: number = recovering
-    ? Math.min(size(held), valueAt(limits.most, role, '103:49'))
-    : valueAt(limits.most, role, '103:73')
+    ? Math.min(size(held), valueAt(limits.most, role, '105:49'))
+    : valueAt(limits.most, role, '105:73')
   return size(rivals) >= most
     ? MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>(rivals.items.map(s3 => s3.node)) })
     : null
@@ -244,21 +250,21 @@ export function refusalOf(view: GateView, node: NodeId, job: Job, target: NodeId
 
 /**
  * A reboot in progress will count as the node's fencing, and a satellite in its grace period is trusted to run nothing that is banned.
- * (spec/cluster/gate.mu:108)
+ * (spec/cluster/gate.mu:110)
  */
 export function isAvailable(view: GateView, limits: Limits, node: NodeId): boolean {
-  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '109:38'), '109:15')
+  const entry = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, node, '111:38'), '111:15')
   return isOnline(entry) && !has(view.rebooting, node) && !(isSatellite(entry) && isBannedFrom(limits, entry))
 }
 
-/** spec/cluster/gate.mu:113 */
+/** spec/cluster/gate.mu:115 */
 export function constrains(t: Ticket, role: number): boolean {
   return t.role !== promoted || role === promoted
 }
 
 /**
  * The resources that may be active, and that need the absence of one of this resource's tickets, or the reverse.
- * (spec/cluster/gate.mu:116)
+ * (spec/cluster/gate.mu:118)
  */
 export function activeOpposites(
   view: GateView,
@@ -280,7 +286,7 @@ export function activeOpposites(
   return names
 }
 
-/** spec/cluster/gate.mu:132 */
+/** spec/cluster/gate.mu:134 */
 export function possibleHolders(
   view: GateView,
   limits: Limits,
@@ -297,10 +303,10 @@ export function possibleHolders(
   return all
 }
 
-/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:149) */
+/** The highest role that the job's resource may have in a slot. (spec/cluster/gate.mu:151) */
 export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): number {
-  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '150:37'), '150:14')
-  const anyRole: number = valueAt(limits.most, promoted, '151:20') > 0 ? promoted : started
+  const node = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '152:37'), '152:14')
+  const anyRole: number = valueAt(limits.most, promoted, '153:20') > 0 ? promoted : started
   if (isUnaccountedFor(view.cluster.cib, node) && !(has(view.excused, slot.node) && isBannedFrom(limits, node))) {
     return anyRole
   }
@@ -310,61 +316,82 @@ export function highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Sl
     if (isProbedOn(limits, node) && !has(get(view.memory.erased, job.name) ?? emptySet<NodeId>(), slot.node)) {
       return anyRole
     }
-    if (!history.outcomes.items.some(o => o.status === -1)) {
+    if (!history.outcomes.items.some(o => o.status === statusPending)) {
       return stopped
     }
   }
   const mayHaveArrived = isOnline(node) && has(get(view.memory.unverified, job.name) ?? emptySet<Slot>(), slot)
   const wasDemoted = !limits.fencesAfterStop &&
-    !node.failures.items.some(f => f.name === job.name && f.task === 'demote')
+    !node.failures.items.some(f => f.name === job.name && f.task === taskDemote)
   const roles = new List<number>(
     history.outcomes.items.map(o2 => highestRoleAfter(o2, has(limits.ignoredFailures, o2.task), wasDemoted)),
   )
-  return Math.min(anyRole, max(append(roles, mayHaveArrived ? started : stopped), '167:23'))
+  return Math.min(anyRole, max(append(roles, mayHaveArrived ? started : stopped), '169:23'))
 }
 
 /**
- * The highest role that an entry of a history allows. The exit codes are those of `cluster/outcomes`, with 2 for invalid parameters and
- * 9 for a failed promoted instance. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
- * (spec/cluster/gate.mu:172)
+ * The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
+ * (spec/cluster/gate.mu:173)
  */
 export function highestRoleAfter(o: Outcome, ignored: boolean, wasDemoted: boolean): number {
-  const seen: number = among<number>(o.code, 8, 9, 191) ? promoted : among<number>(o.code, 0, 190) ? started : stopped
-  if (isMonitorEntry(o) && o.status === 0 && !ignored) {
+  const seen = Math.max(stopped, roleShownBy(o.code))
+  if (isMonitorEntry(o) && o.status === statusDone && !ignored) {
     return seen
   }
   if (!isActionEntry(o)) {
     return stopped
   }
-  const succeeded = o.status !== -1 && (ignored || !showsFailure(o))
-  const it = o.task
-  if (it === 'promote') return promoted
-  if (it === 'demote') return succeeded ? started : promoted
-  if (it === 'stop') return succeeded ? stopped : o.status !== -1 && wasDemoted ? started : promoted
-  if (it === 'monitor') return succeeded || among<number>(o.code, 2, 5) || o.status === 7 ? seen : promoted
-  return started
+  const succeeded = o.status !== statusPending && (ignored || !showsFailure(o))
+  const t = o.task
+  {
+    if (t === taskPromote) {
+      return promoted
+    }
+  }
+  {
+    if (t === taskDemote) {
+      return succeeded ? started : promoted
+    }
+  }
+  {
+    if (t === taskStop) {
+      return succeeded ? stopped : o.status !== statusPending && wasDemoted ? started : promoted
+    }
+  }
+  {
+    if (t === taskMonitor) {
+      return succeeded ||
+        among<number>(o.code, exitInvalidParameter, exitNotInstalled) ||
+        o.status === statusNotInstalled
+        ? seen
+        : promoted
+    }
+  }
+  {
+    return started
+  }
 }
 
-/** spec/cluster/gate.mu:187 */
+/** spec/cluster/gate.mu:191 */
 export function entriesAt(view: GateView, job: Job, slot: Slot): List<Outcome> {
   return historyOf(
-    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '189:42'), '189:19')),
+    nodeHistoryOf(itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, slot.node, '193:42'), '193:19')),
     alter(job, { number: slot.number }),
   ).outcomes
 }
 
-/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:194) */
+/** Whether `migrate_to` is in flight or has succeeded in a slot. (spec/cluster/gate.mu:198) */
 export function isMigratingTo(view: GateView, job: Job, source: Slot, target: NodeId): boolean {
   const entries = entriesAt(view, job, source)
-  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '196:42'), '196:19').name
+  const name2 = itemAt(view.cluster.cib.nodes, valueAt(view.cluster.hosts, target, '200:42'), '200:19').name
   return pendingMigrationTarget(entries) === name2 ||
     given(
       lastAction(entries),
-      it => it !== null ? it.task === 'migrate_to' && it.target === name2 && !showsFailure(it) : false,
+      it => it !== null ? it.task === taskMigrateTo && it.target === name2 && !showsFailure(it) : false,
     )
 }
 
-/** spec/cluster/gate.mu:204 */
+/** spec/cluster/gate.mu:208 */
 export function isArrivingAt(view: GateView, job: Job, target: NodeId): boolean {
   return keysOf(view.cluster.hosts).items.some(
     n => isMigratingTo(view, job, Slot$({ node: n, number: job.number }), target)

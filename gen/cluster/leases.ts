@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: 'e5d87ea0e81bfd82fb7698053c29c14a522ab72029607720981fe62ffdd8f590',
+  hash: '6bd5ead27980fa7b9a6b29ae4e96b7ea2cfb77044101e03801a0a15ae7db2ef8',
   config: settings.fields,
   phases: [],
   state: rules.state,

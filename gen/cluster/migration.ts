@@ -27,19 +27,16 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { isActionEntry, lastAction, mayRun, showsFailure } from '../cluster/history-entries.ts'
 import {
   type Job,
   type Own,
   awaitsReload,
   historyOf,
-  isActionEntry,
   isObsolete,
-  lastAction,
-  mayRun,
   nodeHistoryOf,
   outcomesOf,
   sameResource,
-  showsFailure,
   valueOne,
   withOutcomes,
   withOutdatedParameters,
@@ -61,6 +58,18 @@ import { dependencies, dependentsOfAll } from '../cluster/ticket-loss.ts'
 import { monitorKey } from '../policy/actions/actions.ts'
 import type { Cib, History, Outcome, ResourceEntry } from '../policy/cib.ts'
 import { waitsTransitively } from '../policy/graph/synapses.ts'
+import {
+  exitNotRunning,
+  exitOk,
+  statusDone,
+  statusPending,
+  taskExpect,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 import type { Transition } from '../policy/scheduler.ts'
 import { type Work_, activeNodeOf } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
@@ -85,7 +94,7 @@ const { int, itemAt, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The node names of a migration's source and target, as histories record them.
- * (spec/cluster/migration.mu:307)
+ * (spec/cluster/migration.mu:309)
  */
 export type Route = Rec & { readonly source: string; readonly target: string }
 
@@ -103,14 +112,14 @@ const Known$ = maker<Rule>('kind', 'holds')
 const Block$ = maker<Block>('rule', 'values')
 const Route$ = maker<Route>('source', 'target')
 
-/** spec/cluster/migration.mu:27 */
+/** spec/cluster/migration.mu:29 */
 export function allows(blocks: List<Block>): boolean {
   return blocks.items.some(b => boolValue(b.values, 'allow-migrate', false))
 }
 
 /**
  * The primitives for which `allow-migrate` may be true, on themselves, on a parent or in the defaults.
- * (spec/cluster/migration.mu:30)
+ * (spec/cluster/migration.mu:32)
  */
 export function migratable(cib: Cib): SortedSet<string> {
   const all = allows(cib.resourceDefaults)
@@ -119,13 +128,13 @@ export function migratable(cib: Cib): SortedSet<string> {
   }
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '36:11').sort === 'Primitive' &&
-        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '36:97').meta)))
-    ).map(e => itemAt(cib.resources, e, '34:5').name),
+      e => itemAt(cib.resources, e, '38:11').sort === 'Primitive' &&
+        (all || lineage(cib, e).items.some(p => allows(itemAt(cib.resources, p, '38:97').meta)))
+    ).map(e => itemAt(cib.resources, e, '36:5').name),
   )
 }
 
-/** spec/cluster/migration.mu:40 */
+/** spec/cluster/migration.mu:42 */
 export function concerns(step: Step, names: SortedSet<string>): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -137,7 +146,7 @@ export function concerns(step: Step, names: SortedSet<string>): boolean {
 
 /**
  * Whether a step is a probe added by `withReprobes`, rather than an action of the scheduler's graph.
- * (spec/cluster/migration.mu:46)
+ * (spec/cluster/migration.mu:48)
  */
 export function isReprobe(step: Step): boolean {
   return step.action < 0
@@ -145,19 +154,19 @@ export function isReprobe(step: Step): boolean {
 
 /**
  * Whether there is an unclean node that this transition does not fence. It may still be migrating a resource.
- * (spec/cluster/migration.mu:49)
+ * (spec/cluster/migration.mu:51)
  */
 export function hasUnfenced(steps: SortedMap<number, Step>, work: Work_): boolean {
   return work.options.fencing &&
     indices(work.hosts).items.some(
-      h => itemAt(work.hosts, h, '52:7').unclean &&
+      h => itemAt(work.hosts, h, '54:7').unclean &&
         !steps.values.some(s => same(s.deed, Fences$({ kind: 'Fences', host: h, action: work.options.fenceAction })))
     )
 }
 
 /**
  * Adds probes before each activation of a resource that is in doubt. If an unclean node remains unfenced, the activations and their
- * successors are dropped instead. (spec/cluster/migration.mu:56)
+ * successors are dropped instead. (spec/cluster/migration.mu:58)
  */
 export function withReprobes(
   given2: SortedMap<number, Step>,
@@ -169,7 +178,7 @@ export function withReprobes(
   }
   const activations = setOf<number>(
     pairs(given2).filter(
-      ([id, s]) => concerns(s, doubted) && among<string>(taskOf(s), 'start', 'migrate_to', 'migrate_from')
+      ([id, s]) => concerns(s, doubted) && among<string>(taskOf(s), taskStart, taskMigrateTo, taskMigrateFrom)
     ).map(([id, s]) => id),
   )
   const early = dropKeys(given2, withSuccessors(given2, activations))
@@ -183,15 +192,15 @@ export function withReprobes(
   )
   const probes = setOf<Job>(
     indices(work.resources).items.filter(
-      r => has(doubted, itemAt(work.resources, r, '69:11').name) && !itemAt(work.resources, r, '69:53').removed
-    ).map(r => jobOf(work, r, 'monitor', monitorKey(0))),
+      r => has(doubted, itemAt(work.resources, r, '71:11').name) && !itemAt(work.resources, r, '71:53').removed
+    ).map(r => jobOf(work, r, taskMonitor, monitorKey(0))),
   )
   const byName = stepsByName(given2)
   let steps: SortedMap<number, Step> = given2
-  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '73:12')
+  let id3: number = int((last(keysOf(given2)) ?? 0) + 1, '75:12')
   for (const probe of probes.items) {
     const own = get(byName, probe.name) ?? emptySet<number>()
-    const ahead = keepPairs(keepKeys(early, own), (i, s3) => probedResource(s3) !== null || taskOf(s3) === 'stop')
+    const ahead = keepPairs(keepKeys(early, own), (i, s3) => probedResource(s3) !== null || taskOf(s3) === taskStop)
     for (const h of indices(work.hosts).items) {
       if (seemsInactive(work, h, probe, ahead) && !isArriving(work, h, probe)) {
         steps = put(
@@ -208,10 +217,10 @@ export function withReprobes(
           steps = put(
             steps,
             a,
-            alter(valueAt(steps, a, '87:38'), { after: union(valueAt(steps, a, '87:56').after, setOf<number>([id3])) }),
+            alter(valueAt(steps, a, '89:38'), { after: union(valueAt(steps, a, '89:56').after, setOf<number>([id3])) }),
           )
         }
-        id3 = int(id3 + 1, '88:15')
+        id3 = int(id3 + 1, '90:15')
       }
     }
   }
@@ -220,19 +229,19 @@ export function withReprobes(
 
 /**
  * Adds an `expect` step before each `migrate_to`. It has the action, and therefore the parameters, of the `migrate_from`.
- * (spec/cluster/migration.mu:96)
+ * (spec/cluster/migration.mu:98)
  */
 export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
-  let id: number = int((last(keysOf(given2)) ?? 0) + 1, '98:12')
+  let id: number = int((last(keysOf(given2)) ?? 0) + 1, '100:12')
   const arriving = mapOf<number | null, Step>(
-    given2.values.filter(s => taskOf(s) === 'migrate_from').map(
-      s => [itemAt(work.actions, s.action, '99:20').resource, s] as const
+    given2.values.filter(s => taskOf(s) === taskMigrateFrom).map(
+      s => [itemAt(work.actions, s.action, '101:20').resource, s] as const
     ),
   )
   for (const [departure, s2] of pairs(given2)) {
-    const arrival = taskOf(s2) === 'migrate_to'
-      ? get(arriving, itemAt(work.actions, s2.action, '101:67').resource)
+    const arrival = taskOf(s2) === taskMigrateTo
+      ? get(arriving, itemAt(work.actions, s2.action, '103:68').resource)
       : null
     if (arrival !== null) {
       const it = arrival.deed
@@ -242,12 +251,12 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_
           steps,
           id,
           alter(arrival, {
-            deed: Runs$({ kind: 'Runs', host: h, job: alter(job, { task: 'expect' }) }),
+            deed: Runs$({ kind: 'Runs', host: h, job: alter(job, { task: taskExpect }) }),
             after: s2.after,
           }),
         )
-        steps = put(steps, departure, alter(valueAt(steps, departure, '105:9'), { after: setOf<number>([id]) }))
-        id = int(id + 1, '106:15')
+        steps = put(steps, departure, alter(valueAt(steps, departure, '107:9'), { after: setOf<number>([id]) }))
+        id = int(id + 1, '108:15')
       } else {}
     } else {}
   }
@@ -256,7 +265,7 @@ export function withTargetsPrepared(given2: SortedMap<number, Step>, work: Work_
 
 /**
  * Makes the stop on the target of an interrupted migration wait for fencing. The resource could otherwise arrive after that stop, when
- * the target has dropped its record. (spec/cluster/migration.mu:115)
+ * the target has dropped its record. (spec/cluster/migration.mu:117)
  */
 export function withTargetsStoppedLast(
   steps: SortedMap<number, Step>,
@@ -276,16 +285,16 @@ export function withTargetsStoppedLast(
     s2 => given(
       s2.deed,
       it =>
-        it.kind === 'Runs' && (it.job.task === 'stop' &&
+        it.kind === 'Runs' && (it.job.task === taskStop &&
           has(doubted, it.job.name) &&
-          !mayRun(outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '122:49')), it.job)))
+          !mayRun(outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '124:49')), it.job)))
           ? alter(s2, { after: union(s2.after, fencing) })
           : s2,
     ),
   )
 }
 
-/** spec/cluster/migration.mu:129 */
+/** spec/cluster/migration.mu:131 */
 export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, SortedSet<number>> {
   let all: SortedMap<string, SortedSet<number>> = emptyMap<string, SortedSet<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -301,20 +310,20 @@ export function stepsByName(steps: SortedMap<number, Step>): SortedMap<string, S
 
 /**
  * Whether a host needs another probe: its history shows the resource as stopped, or it has one of the steps `ahead`. A host with
- * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:139)
+ * neither a history nor a first probe is excluded from resource discovery. (spec/cluster/migration.mu:141)
  */
 export function seemsInactive(work: Work_, host: number, probe: Job, ahead: SortedMap<number, Step>): boolean {
-  if (!itemAt(work.hosts, host, '140:10').online || itemAt(work.hosts, host, '140:37').unclean) {
+  if (!itemAt(work.hosts, host, '142:10').online || itemAt(work.hosts, host, '142:37').unclean) {
     return false
   }
-  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '141:43')), probe)
+  const outcomes = outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, host, '143:43')), probe)
   return size(outcomes) !== 0 && !mayRun(outcomes) || ahead.values.some(s => hostOf(s) === host)
 }
 
 /**
  * Whether a partial migration to this host continues. The scheduler already counts the resource as active there. If a probe found it
  * before `migrate_from`, the scheduler could take an instance of an anonymous clone for an orphan.
- * (spec/cluster/migration.mu:147)
+ * (spec/cluster/migration.mu:149)
  */
 export function isArriving(work: Work_, host: number, probe: Job): boolean {
   return work.resources.items.some(
@@ -325,29 +334,29 @@ export function isArriving(work: Work_, host: number, probe: Job): boolean {
 /**
  * The steps that continue a migration after one of its halves has succeeded: `migrate_from`, and then the stop on the source. They run even
  * after an abort, which must not leave the resource paused. Until that stop, the scheduler would neither migrate nor reload it.
- * (spec/cluster/migration.mu:156)
+ * (spec/cluster/migration.mu:158)
  */
 export function continuations(steps: SortedMap<number, Step>, job: Job, source: number | null): SortedSet<number> {
-  return job.task === 'migrate_to'
+  return job.task === taskMigrateTo
     ? arrivals(steps, job)
     : setOf<number>(pairs(steps).filter(([id, s]) => stopsOn(s, job, source)).map(([id, s]) => id))
 }
 
-/** spec/cluster/migration.mu:158 */
+/** spec/cluster/migration.mu:160 */
 export function arrivals(steps: SortedMap<number, Step>, job: Job): SortedSet<number> {
   return setOf<number>(
-    pairs(steps).filter(([id, s]) => taskOf(s) === 'migrate_from' && concerns(s, setOf<string>([job.name]))).map(
+    pairs(steps).filter(([id, s]) => taskOf(s) === taskMigrateFrom && concerns(s, setOf<string>([job.name]))).map(
       ([id, s]) => id
     ),
   )
 }
 
-/** spec/cluster/migration.mu:160 */
+/** spec/cluster/migration.mu:162 */
 export function stopsOn(step: Step, job: Job, host: number | null): boolean {
   const it = step.deed
   if (it.kind === 'Runs') {
     const { host: h, job: other } = it
-    return other.task === 'stop' && sameResource(other, job) && h === host
+    return other.task === taskStop && sameResource(other, job) && h === host
   }
   return false
 }
@@ -355,17 +364,17 @@ export function stopsOn(step: Step, job: Job, host: number | null): boolean {
 /**
  * Whether a step stops a resource on the source of a migration that an earlier transition has completed. The scheduler neither reloads
  * nor migrates the resource in that graph, so another one has to follow. `MigrationReloadsAborted` checks that.
- * (spec/cluster/migration.mu:167)
+ * (spec/cluster/migration.mu:169)
  */
 export function endsDanglingMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
   return steps.values.some(
-    s => taskOf(s) === 'stop' && s.action >= 0 && itemAt(work.actions, s.action, '168:67').aborts
+    s => taskOf(s) === taskStop && s.action >= 0 && itemAt(work.actions, s.action, '170:69').aborts
   )
 }
 
 /**
  * The same if the source is fenced, or if a stop ends a failed migration. The scheduler may count that as two instances of a clone.
- * (spec/cluster/migration.mu:171)
+ * (spec/cluster/migration.mu:173)
  */
 export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_): boolean {
   return steps.values.some(
@@ -374,8 +383,8 @@ export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_)
       it =>
         it.kind === 'Fences'
           ? it.action !== 'on' && work.resources.items.some(r => includes(r.dangling, it.host))
-          : it.kind === 'Runs' && it.job.task === 'stop'
-              ? outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '176:46')), it.job).items.some(
+          : it.kind === 'Runs' && it.job.task === taskStop
+              ? outcomesOf(nodeHistoryOf(itemAt(work.cib.nodes, it.host, '178:46')), it.job).items.some(
                   o => isActionEntry(o) && o.target !== null && showsFailure(o)
                 )
               : false,
@@ -387,7 +396,7 @@ export function endsBrokenMigration(steps: SortedMap<number, Step>, work: Work_)
  * Disables migration where a resource must move by stop and start. A resource that depends on a ticket could arrive unnoticed in a
  * partition that has just lost the ticket. A resource with another agent, or changed parameters that it cannot reload, must restart anyway.
  * Satellites do not
- * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:185)
+ * record migrations, so nothing migrates in a cluster that has any. (spec/cluster/migration.mu:187)
  */
 export function withSafeMigrations(cib: Cib): Cib {
   if (size(migratable(cib)) === 0) {
@@ -410,20 +419,20 @@ export function withSafeMigrations(cib: Cib): Cib {
 
 /**
  * The scheduler would migrate a promoted instance without waiting for its demotion. Pacemaker supports no such migration either.
- * (spec/cluster/migration.mu:197)
+ * (spec/cluster/migration.mu:199)
  */
 export function withoutPromotableMigrations(cib: Cib): Cib {
   const names = migratable(cib)
   const barred = setOf<string>(
     (size(names) === 0 ? List.of<number>() : indices(cib.resources)).items.filter(
-      e => has(names, itemAt(cib.resources, e, '202:11').name) &&
-        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '202:83'), '202:69'))
-    ).map(e => itemAt(cib.resources, e, '200:5').name),
+      e => has(names, itemAt(cib.resources, e, '204:11').name) &&
+        isPromotableClone(cib, itemAt(cib.resources, min(lineage(cib, e), '204:83'), '204:69'))
+    ).map(e => itemAt(cib.resources, e, '202:5').name),
   )
   return size(barred) === 0 ? cib : withoutMigrationOf(cib, barred)
 }
 
-/** spec/cluster/migration.mu:206 */
+/** spec/cluster/migration.mu:208 */
 export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
   return entry.sort === 'Clone' &&
     concat(entry.meta, cib.resourceDefaults).items.some(b => boolValue(b.values, 'promotable', false))
@@ -431,35 +440,38 @@ export function isPromotableClone(cib: Cib, entry: ResourceEntry): boolean {
 
 /**
  * A probe that finds a resource stopped makes the scheduler forget `on-fail=standby`, whereas a stop does not. The probes for a resource
- * in doubt therefore count as stops. (spec/cluster/migration.mu:211)
+ * in doubt therefore count as stops. (spec/cluster/migration.mu:213)
  */
 export function withReprobesAsStops(cib: Cib): Cib {
   let cib2: Cib = cib
   const names = migratable(cib2)
   for (const n of (size(names) === 0 ? List.of<number>() : indices(cib2.nodes)).items) {
-    let own: Own = nodeHistoryOf(itemAt(cib2.nodes, n, '214:29'))
+    let own: Own = nodeHistoryOf(itemAt(cib2.nodes, n, '216:29'))
     for (const i2 of indices(own.histories).items.filter(
-      i => has(names, itemAt(own.histories, i, '218:13').name) &&
-        itemAt(own.histories, i, '218:60').outcomes.items.some(o => o.latest)
+      i => has(names, itemAt(own.histories, i, '220:13').name) &&
+        itemAt(own.histories, i, '220:60').outcomes.items.some(o => o.latest)
     )) {
       own = alter(own, {
         histories: replaceAt(
           own.histories,
           i2,
-          alter(itemAt(own.histories, i2, '220:7'), {
+          alter(itemAt(own.histories, i2, '222:7'), {
             outcomes: new List<Outcome>(
-              itemAt(own.histories, i2, '224:18').outcomes.items.map(
-                o2 => isActionEntry(o2) && o2.task === 'monitor' && o2.status === 0 && o2.code === 7
-                  ? alter(o2, { task: 'stop', code: 0, expected: 0 })
+              itemAt(own.histories, i2, '226:18').outcomes.items.map(
+                o2 => isActionEntry(o2) &&
+                  o2.task === taskMonitor &&
+                  o2.status === statusDone &&
+                  o2.code === exitNotRunning
+                  ? alter(o2, { task: taskStop, code: exitOk, expected: exitOk })
                   : o2
               ),
             ),
           }),
-          '220:7',
+          '222:7',
         ),
       })
       cib2 = alter(cib2, {
-        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '226:39'), own), '226:7'),
+        nodes: replaceAt(cib2.nodes, n, withNodeHistory(itemAt(cib2.nodes, n, '228:39'), own), '228:7'),
       })
     }
   }
@@ -470,12 +482,12 @@ export function withReprobesAsStops(cib: Cib): Cib {
  * Removes the route from each failed migration that its nodes have recovered from. The halves of a migration have no times, so the
  * scheduler would otherwise take the resource for active on the other node for ever, and stop a clone's instance there as a second
  * copy. If the guest did arrive there, the probes for a resource in doubt find it.
- * (spec/cluster/migration.mu:234)
+ * (spec/cluster/migration.mu:236)
  */
 export function withoutOldRoutes(cib: Cib): Cib {
   let cib2: Cib = cib
   for (const n of indices(cib2.nodes).items) {
-    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '236:29'))
+    const own = nodeHistoryOf(itemAt(cib2.nodes, n, '238:29'))
     if (own.histories.items.some(h => hasOldRoute(h, cib2))) {
       const histories = new List<History>(
         own.histories.items.map(
@@ -492,8 +504,8 @@ export function withoutOldRoutes(cib: Cib): Cib {
         nodes: replaceAt(
           cib2.nodes,
           n,
-          withNodeHistory(itemAt(cib2.nodes, n, '246:39'), alter(own, { histories })),
-          '246:7',
+          withNodeHistory(itemAt(cib2.nodes, n, '248:39'), alter(own, { histories })),
+          '248:7',
         ),
       })
     }
@@ -501,7 +513,7 @@ export function withoutOldRoutes(cib: Cib): Cib {
   return cib2
 }
 
-/** spec/cluster/migration.mu:250 */
+/** spec/cluster/migration.mu:252 */
 export function hasOldRoute(history: History, cib: Cib): boolean {
   return history.outcomes.items.some(
     o => o.latest &&
@@ -514,16 +526,16 @@ export function hasOldRoute(history: History, cib: Cib): boolean {
   )
 }
 
-/** spec/cluster/migration.mu:258 */
+/** spec/cluster/migration.mu:260 */
 export function endsInMigration(history: History): boolean {
   const o = lastAction(history.outcomes)
-  if (o !== null) return o.task === 'migrate_to' || o.task === 'migrate_from' && showsFailure(o)
+  if (o !== null) return o.task === taskMigrateTo || o.task === taskMigrateFrom && showsFailure(o)
   return false
 }
 
 /**
  * The same for a status that was read from XML, as in a dry run. There, the digest of a start shows that parameters have changed.
- * (spec/cluster/migration.mu:264)
+ * (spec/cluster/migration.mu:266)
  */
 export function withSafeMigrationsByDigest(cib: Cib): Cib {
   let barred: SortedSet<string> = emptySet<string>()
@@ -544,21 +556,21 @@ export function withSafeMigrationsByDigest(cib: Cib): Cib {
 /**
  * The resources whose migration waits for itself. Like Pacemaker's, the scheduler plans that for a resource that is ordered after a
  * restarting clone: the migration waits for the clone's start, and the clone's stop waits for the end of the migration.
- * (spec/cluster/migration.mu:280)
+ * (spec/cluster/migration.mu:282)
  */
 export function deadlockedMigrations(transition: Transition): SortedSet<string> {
   const work = transition.work
   return setOf<string>(
     transition.synapses.items.filter(
-      s => itemAt(work.actions, s.action, '285:11').task === 'MigrateTo' &&
+      s => itemAt(work.actions, s.action, '287:11').task === 'MigrateTo' &&
         s.inputs.items.some(a => waitsTransitively(work, a, s.action))
-    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '283:20').resource ?? 0, '283:5').name),
+    ).map(s => itemAt(work.resources, itemAt(work.actions, s.action, '285:20').resource ?? 0, '285:5').name),
   )
 }
 
 /**
  * Runs the scheduler. A resource whose migration could never begin moves by stop and start instead.
- * (spec/cluster/migration.mu:290)
+ * (spec/cluster/migration.mu:292)
  */
 export function scheduleWithoutDeadlock(cib: Cib): Transition {
   const transition = runScheduler(cib)
@@ -566,7 +578,7 @@ export function scheduleWithoutDeadlock(cib: Cib): Transition {
   return size(barred) === 0 ? transition : runScheduler(withoutMigrationOf(cib, barred))
 }
 
-/** spec/cluster/migration.mu:296 */
+/** spec/cluster/migration.mu:298 */
 export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   const never2 = Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -581,26 +593,26 @@ export function withoutMigrationOf(cib: Cib, barred: SortedSet<string>): Cib {
   })
 }
 
-/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:310) */
+/** The route of each `migrate_to` and `migrate_from` step. (spec/cluster/migration.mu:312) */
 export function routesOf(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Route> {
   return mapOf<number, Route>(
-    pairs(steps).filter(([id, s]) => among<string>(taskOf(s), 'migrate_to', 'migrate_from')).map(
-      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '312:23').resource ?? 0)] as const
+    pairs(steps).filter(([id, s]) => among<string>(taskOf(s), taskMigrateTo, taskMigrateFrom)).map(
+      ([id, s]) => [id, routeOf(work, itemAt(work.actions, s.action, '314:23').resource ?? 0)] as const
     ),
   )
 }
 
-/** spec/cluster/migration.mu:316 */
+/** spec/cluster/migration.mu:318 */
 export function routeOf(work: Work_, r: number): Route {
   return Route$({
-    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '318:13').name,
-    target: itemAt(work.hosts, itemAt(work.resources, r, '319:24').place ?? 0, '319:13').name,
+    source: itemAt(work.hosts, activeNodeOf(work, r) ?? 0, '320:13').name,
+    target: itemAt(work.hosts, itemAt(work.resources, r, '321:24').place ?? 0, '321:13').name,
   })
 }
 
 /**
  * Adds the route to a pending operation. If the parameters changed during the migration, the resource arrives with the old ones.
- * (spec/cluster/migration.mu:323)
+ * (spec/cluster/migration.mu:325)
  */
 export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): Own {
   const source = first(
@@ -609,7 +621,9 @@ export function withMigrationRoute(own: Own, job: Job, route: Route, cib: Cib): 
     own
   const old = historyOf(source, job)
   const outcomes = new List<Outcome>(
-    outcomesOf(own, job).items.map(o => o.status === -1 ? alter(o, { source: route.source, target: route.target }) : o),
+    outcomesOf(own, job).items.map(
+      o => o.status === statusPending ? alter(o, { source: route.source, target: route.target }) : o
+    ),
   )
   const now = withOutcomes(own, job, outcomes)
   if (awaitsReload(old, cib)) {

@@ -21,6 +21,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, compare, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { interruptsMonitors } from '../cluster/agent-order.ts'
+import { isAction, isActionEntry, isFailure, isMonitorEntry, mayRun, showsFailure } from '../cluster/history-entries.ts'
 import {
   type Change,
   type Cib,
@@ -31,6 +32,27 @@ import {
   type NodeEntry,
   type Outcome,
 } from '../policy/cib.ts'
+import {
+  exitError,
+  exitInvalidParameter,
+  exitNotConfigured,
+  exitNotRunning,
+  exitOk,
+  exitUnknown,
+  statusCancelled,
+  statusDone,
+  statusPending,
+  statusUnknown,
+  taskCompare,
+  taskDemote,
+  taskExpect,
+  taskMigrateFrom,
+  taskMonitor,
+  taskNotify,
+  taskReloadAgent,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 import { infinity, plus } from '../policy/scores.ts'
 import { type Key, KeyShape } from '../policy/state.ts'
 import { type Block, BlockShape, type Rule, type Value } from '../policy/values.ts'
@@ -49,9 +71,6 @@ import { type Block, BlockShape, type Rule, type Value } from '../policy/values.
  * node's executor, and `changedSinceStart` holds the result of comparing them with the CIB (see `cluster/reload`). A failure, monitor
  * or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began. A failed start or
  * monitor has `Unrecorded` until its own parameters have been compared, since the change may have been taken back.
- *
- * The numbers are Pacemaker's. Execution status -2 is unknown, -1 pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
- * installed, 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8.
  */
 
 const file = 'spec/cluster/outcomes.mu'
@@ -62,7 +81,7 @@ const { div, int, itemAt, max, range, replaceAt, round, sum } = partialOps(file)
  * `expect` prepares the target of a migration (see `cluster/migration`).
  * `number` is the instance of a unique clone, `task` is the agent's action, and `interval` and `timeout` are in
  * milliseconds. `expected` is the expected exit code. `notifies` distinguishes one notification from another.
- * (spec/cluster/outcomes.mu:28)
+ * (spec/cluster/outcomes.mu:30)
  */
 export type Job = Rec & {
   readonly name: string
@@ -77,12 +96,12 @@ export type Job = Rec & {
   readonly notifies: Key | null
 }
 
-/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:42) */
+/** A resource, or one instance of a unique clone. (spec/cluster/outcomes.mu:44) */
 export type Instance = Rec & { readonly name: string; readonly number: number | null }
 
 /**
  * The result of an operation: its execution status, exit code and time in seconds. `reason` is the agent's exit reason after a
- * failure. (spec/cluster/outcomes.mu:46)
+ * failure. (spec/cluster/outcomes.mu:48)
  */
 export type Ending = Rec & {
   readonly status: number
@@ -93,7 +112,7 @@ export type Ending = Rec & {
 
 /**
  * One node's section of the status: transient attributes, fail counts, and resource histories sorted by name. It is held only in
- * memory. (spec/cluster/outcomes.mu:50)
+ * memory. (spec/cluster/outcomes.mu:52)
  */
 export type Own = Rec & {
   readonly transient: List<Block>
@@ -193,6 +212,19 @@ const Job$ = maker<Job>(
   'notifies',
 )
 
+export {
+  isAction,
+  isActionEntry,
+  isFailure,
+  isMonitorEntry,
+  isSeenRunning,
+  lastAction,
+  mayRun,
+  mayStillBePromoted,
+  runs,
+  showsFailure,
+} from '../cluster/history-entries.ts'
+
 export const emptyHistory: Own = Own$({
   transient: List.of<Block>(),
   failures: List.of<Failures>(),
@@ -204,7 +236,7 @@ export const comparisons: List<Change> = List.of<Change>('Same', 'Restarting', '
 
 export const valueOne: Value = Value$({ text: '1', truth: true, score: 1, ms: 1000, number: 1, thousandths: 1000 })
 
-/** spec/cluster/outcomes.mu:53 */
+/** spec/cluster/outcomes.mu:55 */
 export function nodeHistoryOf(node: NodeEntry): Own {
   return Own$({
     transient: node.transient,
@@ -213,17 +245,17 @@ export function nodeHistoryOf(node: NodeEntry): Own {
   })
 }
 
-/** spec/cluster/outcomes.mu:63 */
+/** spec/cluster/outcomes.mu:65 */
 export function sameResource(one: Job, other: Job): boolean {
   return one.name === other.name && one.number === other.number
 }
 
-/** spec/cluster/outcomes.mu:65 */
+/** spec/cluster/outcomes.mu:67 */
 export function isProbe(job: Job): boolean {
-  return job.task === 'monitor' && job.interval === 0
+  return job.task === taskMonitor && job.interval === 0
 }
 
-/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:68) */
+/** Whether the CIB has the job's resource, with the same agent. (spec/cluster/outcomes.mu:70) */
 export function isConfigured(job: Job, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === job.name && r.class === job.class && r.provider === job.provider && r.type === job.type
@@ -232,58 +264,51 @@ export function isConfigured(job: Job, cib: Cib): boolean {
 
 /**
  * Whether a result is a failure. A probe does not fail by finding the resource running, promoted or stopped, and a degraded result
- * counts as its healthy form. (spec/cluster/outcomes.mu:74)
+ * counts as its healthy form. (spec/cluster/outcomes.mu:76)
  */
 export function failed(job: Job, ending: Ending): boolean {
   return isFailure(job.task, job.interval, job.expected, ending.status, ending.code)
 }
 
-/** spec/cluster/outcomes.mu:76 */
-export function isFailure(task: string, interval: number, expected: number, status: number, given2: number): boolean {
-  const code: number = given2 === 190 ? 0 : given2 === 191 ? 8 : given2
-  const answered = task === 'monitor' && interval === 0 && (code === 0 || code === 7 || code === 8)
-  return status !== 0 || code !== expected && !answered
-}
-
 /**
  * The comparison with the parameters of the last failure, rather than with those of the start. Its expected exit code marks it.
- * (spec/cluster/outcomes.mu:86)
+ * (spec/cluster/outcomes.mu:83)
  */
 export function failureComparisonFor(h: History): Job {
-  return alter(jobFor(h, 'compare', 0), { expected: 1 })
+  return alter(jobFor(h, taskCompare, 0), { expected: exitError })
 }
 
-/** spec/cluster/outcomes.mu:87 */
+/** spec/cluster/outcomes.mu:84 */
 export function comparesFailure(job: Job): boolean {
-  return job.task === 'compare' && job.expected === 1
+  return job.task === taskCompare && job.expected === exitError
 }
 
-/** spec/cluster/outcomes.mu:88 */
+/** spec/cluster/outcomes.mu:85 */
 export function awaitsComparison(o: Outcome): boolean {
   return o.latest && o.parameters === 'Unrecorded'
 }
 
 /**
  * A probe that tries the configured parameters, and those of the start only if the former do not find the resource. Its expected exit
- * code marks it. (spec/cluster/outcomes.mu:92)
+ * code marks it. (spec/cluster/outcomes.mu:89)
  */
 export function adoptingProbeFor(h: History, timeout: number): Job {
-  return alter(jobFor(h, 'monitor', timeout), { expected: 0 })
+  return alter(jobFor(h, taskMonitor, timeout), { expected: exitOk })
 }
 
-/** spec/cluster/outcomes.mu:93 */
+/** spec/cluster/outcomes.mu:90 */
 export function isAdoptingProbe(job: Job): boolean {
-  return isProbe(job) && job.expected === 0
+  return isProbe(job) && job.expected === exitOk
 }
 
-/** spec/cluster/outcomes.mu:95 */
+/** spec/cluster/outcomes.mu:92 */
 export function outcome(job: Job, status: number, code: number, at2: number, latest: boolean): Outcome {
   return Outcome$({
     task: job.task,
     interval: job.interval,
     status,
     code,
-    expected: isProbe(job) ? 7 : job.expected,
+    expected: isProbe(job) ? exitNotRunning : job.expected,
     call: 0,
     changed: at2,
     latest,
@@ -294,58 +319,30 @@ export function outcome(job: Job, status: number, code: number, at2: number, lat
 }
 
 /**
- * Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
- * (spec/cluster/outcomes.mu:111)
- */
-export function isAction(task: string): boolean {
-  return !among<string>(task, 'notify', 'reload-agent', 'compare', 'asyncmon', 'expect')
-}
-
-/** spec/cluster/outcomes.mu:112 */
-export function isActionEntry(o: Outcome): boolean {
-  return o.interval === 0 && !o.latest && isAction(o.task)
-}
-
-/** spec/cluster/outcomes.mu:113 */
-export function isMonitorEntry(o: Outcome): boolean {
-  return o.interval > 0 && !o.latest
-}
-
-/** spec/cluster/outcomes.mu:115 */
-export function lastAction(entries: List<Outcome>): Outcome | null {
-  return last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && o.status !== -1)))
-}
-
-/**
  * Whether an entry is the pending one of this operation, or the latest result of this monitor.
- * (spec/cluster/outcomes.mu:119)
+ * (spec/cluster/outcomes.mu:108)
  */
 export function tracks(o: Outcome, job: Job): boolean {
-  return o.task === job.task && o.interval === job.interval && (o.status === -1 || isMonitorEntry(o))
+  return o.task === job.task && o.interval === job.interval && (o.status === statusPending || isMonitorEntry(o))
 }
 
-/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/outcomes.mu:123) */
-export function showsFailure(o: Outcome): boolean {
-  return !among<number>(o.status, -2, -1, 1) && isFailure(o.task, o.interval, o.expected, o.status, o.code)
-}
-
-/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:127) */
+/** Sorts histories that were read from a file. (spec/cluster/outcomes.mu:112) */
 export function sorted(own: Own): Own {
   return alter(own, { histories: new List<History>(sortBy(own.histories.items, h => [h.name])) })
 }
 
 /**
  * The index after the last history whose name is at most `name`, by binary search.
- * (spec/cluster/outcomes.mu:130)
+ * (spec/cluster/outcomes.mu:115)
  */
 export function upperBoundOf(histories: List<History>, name2: string): number {
   let low: number = 0
   let high: number = size(histories)
   for (let turn = 0; low < high; turn++) {
-    round(turn, 64, '133:3')
-    const middle = div(int(low + high, '134:19'), 2, '134:18')
-    if (compare(itemAt(histories, middle, '135:8').name, name2) <= 0) {
-      low = int(middle + 1, '135:48')
+    round(turn, 64, '118:3')
+    const middle = div(int(low + high, '119:19'), 2, '119:18')
+    if (compare(itemAt(histories, middle, '120:8').name, name2) <= 0) {
+      low = int(middle + 1, '120:48')
     } else {
       high = middle
     }
@@ -355,22 +352,22 @@ export function upperBoundOf(histories: List<History>, name2: string): number {
 
 /**
  * The index of the job's history, or -1. `behind` is the result of `upperBoundOf` for its name.
- * (spec/cluster/outcomes.mu:141)
+ * (spec/cluster/outcomes.mu:126)
  */
 export function historyIndexOf(histories: List<History>, job: Job, behind: number): number {
-  let at2: number = int(behind - 1, '142:12')
+  let at2: number = int(behind - 1, '127:12')
   const limit = behind
-  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '143:21').name === job.name; turn++) {
-    round(turn, limit, '143:3')
-    if (itemAt(histories, at2, '144:8').number === job.number) {
+  for (let turn = 0; at2 >= 0 && itemAt(histories, at2, '128:21').name === job.name; turn++) {
+    round(turn, limit, '128:3')
+    if (itemAt(histories, at2, '129:8').number === job.number) {
       return at2
     }
-    at2 = int(at2 - 1, '145:11')
+    at2 = int(at2 - 1, '130:11')
   }
   return -1
 }
 
-/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:151) */
+/** The job's history, which is empty if there is none. (spec/cluster/outcomes.mu:136) */
 export function historyOf(own: Own, job: Job): History {
   const at2 = historyIndexOf(own.histories, job, upperBoundOf(own.histories, job.name))
   return at2 < 0
@@ -384,17 +381,17 @@ export function historyOf(own: Own, job: Job): History {
         changedSinceStart: null,
         cleanedUp: false,
       })
-    : itemAt(own.histories, at2, '163:10')
+    : itemAt(own.histories, at2, '148:10')
 }
 
-/** spec/cluster/outcomes.mu:165 */
+/** spec/cluster/outcomes.mu:150 */
 export function outcomesOf(own: Own, job: Job): List<Outcome> {
   return historyOf(own, job).outcomes
 }
 
 /**
  * Replaces the job's history. Among the instances of a resource, the most recently written comes last.
- * (spec/cluster/outcomes.mu:168)
+ * (spec/cluster/outcomes.mu:153)
  */
 export function withHistory(own: Own, job: Job, now: History): Own {
   let histories: List<History> = own.histories
@@ -403,70 +400,75 @@ export function withHistory(own: Own, job: Job, now: History): Own {
   if (at2 < 0) {
     return alter(own, { histories: concat(append(take(histories, behind), now), drop(histories, behind)) })
   }
-  for (const i of range(int(at2 + 1, '175:13'), int(behind - 1, '175:23'), '175:12').items) {
-    const key = int(i - 1, '175:47')
-    histories = replaceAt(histories, key, itemAt(histories, i, '175:57'), '175:37')
+  for (const i of range(int(at2 + 1, '160:13'), int(behind - 1, '160:23'), '160:12').items) {
+    const key = int(i - 1, '160:47')
+    histories = replaceAt(histories, key, itemAt(histories, i, '160:57'), '160:37')
   }
-  const key2 = int(behind - 1, '176:13')
-  histories = replaceAt(histories, key2, now, '176:3')
+  const key2 = int(behind - 1, '161:13')
+  histories = replaceAt(histories, key2, now, '161:3')
   return alter(own, { histories })
 }
 
-/** spec/cluster/outcomes.mu:179 */
+/** spec/cluster/outcomes.mu:164 */
 export function withOutcomes(own: Own, job: Job, outcomes: List<Outcome>): Own {
   return withHistory(own, job, alter(historyOf(own, job), { outcomes }))
 }
 
-/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:183) */
+/** From now on the history is about the agent and parameters of this job. (spec/cluster/outcomes.mu:168) */
 export function asDefinedBy(history: History, job: Job): History {
   return alter(history, { class: job.class, provider: job.provider, type: job.type, changedSinceStart: null })
 }
 
 /**
  * Each action cancels the recurring monitors of its resource, in the history and in the executor alike.
- * (spec/cluster/outcomes.mu:189)
+ * (spec/cluster/outcomes.mu:174)
  */
 export function cancelsMonitors(job: Job): boolean {
   return job.interval === 0 && isAction(job.task)
 }
 
-/** Whether an operation appears in the history at all. (spec/cluster/outcomes.mu:192) */
+/** Whether an operation appears in the history at all. (spec/cluster/outcomes.mu:177) */
 export function isRecorded(job: Job): boolean {
-  return !among<string>(job.task, 'notify', 'expect')
+  return !among<string>(job.task, taskNotify, taskExpect)
 }
 
-/** Records an operation as pending. (spec/cluster/outcomes.mu:195) */
+/** Records an operation as pending. (spec/cluster/outcomes.mu:180) */
 export function withPendingOperation(own: Own, job: Job): Own {
   if (!isRecorded(job)) {
     return own
   }
   let history: History = historyOf(own, job)
-  if (among<string>(job.task, 'start', 'migrate_from') || !mayRun(history.outcomes)) {
+  if (among<string>(job.task, taskStart, taskMigrateFrom) || !mayRun(history.outcomes)) {
     history = asDefinedBy(history, job)
   }
   const kept = new List<Outcome>(
     history.outcomes.items.filter(
-      o => !tracks(o, job) && !(cancelsMonitors(job) && (isMonitorEntry(o) || isActionEntry(o) && o.status === -1))
+      o => !tracks(o, job) &&
+        !(cancelsMonitors(job) && (isMonitorEntry(o) || isActionEntry(o) && o.status === statusPending))
     ),
   )
-  return withHistory(own, job, alter(history, { outcomes: append(kept, outcome(job, -1, -1, 0, false)) }))
+  return withHistory(
+    own,
+    job,
+    alter(history, { outcomes: append(kept, outcome(job, statusPending, exitUnknown, 0, false)) }),
+  )
 }
 
 /**
  * Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
- * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:212)
+ * way therefore counts as one failure, and its recovery is reported. (spec/cluster/outcomes.mu:201)
  */
 export function mustRecord(own: Own, job: Job, ending: Ending): boolean {
   return outcomesOf(own, job).items.some(
-    o => tracks(o, job) && o.status !== 1 && (o.status !== ending.status || o.code !== ending.code) ||
-      o.status === -1 && interruptsMonitors(o.task) && isNewFailure(own, job, ending)
+    o => tracks(o, job) && o.status !== statusCancelled && (o.status !== ending.status || o.code !== ending.code) ||
+      o.status === statusPending && interruptsMonitors(o.task) && isNewFailure(own, job, ending)
   )
 }
 
 /**
  * Whether a result is the first failure of this monitor since the last action. It counts even if the monitor has been cancelled for a stop
  * or demotion, because the monitor may have caused that action itself, by deleting a promotion score just before it exits.
- * (spec/cluster/outcomes.mu:219)
+ * (spec/cluster/outcomes.mu:208)
  */
 export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
   const all = outcomesOf(own, job)
@@ -477,11 +479,11 @@ export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
         List.of<number>(0),
         new List<number>(
           indices(all).items.filter(
-            i => isActionEntry(itemAt(all, i, '221:80')) && itemAt(all, i, '221:92').status !== -1
+            i => isActionEntry(itemAt(all, i, '212:60')) && itemAt(all, i, '212:72').status !== statusPending
           ),
         ),
       ),
-      '221:25',
+      '212:5',
     ),
   )
   return failed(job, ending) && !since.items.some(o => isOfMonitor(o, job) && showsFailure(o))
@@ -489,14 +491,14 @@ export function isNewFailure(own: Own, job: Job, ending: Ending): boolean {
 
 /**
  * Records a result. `fatal` is `start-failure-is-fatal`: a failed start then sets the fail count to infinity, as a failed stop always
- * does. (spec/cluster/outcomes.mu:227)
+ * does. (spec/cluster/outcomes.mu:219)
  */
 export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
   let history: History = historyOf(own, job)
   const begun = first(new List<Outcome>(history.outcomes.items.filter(o => tracks(o, job))))
   const overtaken = begun === null &&
     cancelsMonitors(job) &&
-    history.outcomes.items.some(o2 => isActionEntry(o2) && o2.status === -1)
+    history.outcomes.items.some(o2 => isActionEntry(o2) && o2.status === statusPending)
   if (!isRecorded(job) || overtaken) {
     return own
   }
@@ -505,7 +507,7 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
   if (comparesFailure(job)) {
     return begun === null ? own : withHistory(own, job, withFailureCompared(history, result))
   }
-  if (among<string>(job.task, 'compare', 'reload-agent')) {
+  if (among<string>(job.task, taskCompare, taskReloadAgent)) {
     return begun === null ? own : withHistory(own, job, withParametersSettled(history, result))
   }
   if (isProbe(job) && provesNothing(history, result)) {
@@ -528,7 +530,9 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
     matched: {
       if (begun !== null) {
         if (job.interval > 0) {
-          history = alter(history, { outcomes: append(history.outcomes, begun.status === 1 ? begun : result) })
+          history = alter(history, {
+            outcomes: append(history.outcomes, begun.status === statusCancelled ? begun : result),
+          })
           break matched
         }
       }
@@ -542,20 +546,20 @@ export function withAgentResult(own: Own, job: Job, ending: Ending, fatal: boole
   }
   const now = withHistory(own, job, history)
   return failed(job, ending)
-    ? withFailureCounted(now, job, ending, job.task === 'stop' || job.task === 'start' && fatal)
+    ? withFailureCounted(now, job, ending, job.task === taskStop || job.task === taskStart && fatal)
     : now
 }
 
 /**
  * Makes a result the last action. An active resource keeps its agent and parameters until it has stopped.
- * (spec/cluster/outcomes.mu:267)
+ * (spec/cluster/outcomes.mu:261)
  */
 export function recordAction(history: History, job: Job, result: Outcome): History {
   let history2: History = history
-  const forgetsFailure = job.task === 'demote' && hasRecovered(history2.outcomes)
+  const forgetsFailure = job.task === taskDemote && hasRecovered(history2.outcomes)
   const others = new List<Outcome>(
     history2.outcomes.items.filter(
-      o => !isActionEntry(o) && (o.status === -1 || !isMonitorEntry(o)) && !(o.latest && forgetsFailure)
+      o => !isActionEntry(o) && (o.status === statusPending || !isMonitorEntry(o)) && !(o.latest && forgetsFailure)
     ),
   )
   history2 = alter(history2, { outcomes: append(others, alter(result, { parameters: 'Same' })) })
@@ -572,10 +576,12 @@ export function recordAction(history: History, job: Job, result: Outcome): Histo
 /**
  * Whether an action has succeeded since the last failure. A demotion replaces that action, but the scheduler does not take it for a
  * recovery. The record of the failure must therefore go with the action, or the instance would be restarted. The fail count stays.
- * (spec/cluster/outcomes.mu:287)
+ * (spec/cluster/outcomes.mu:281)
  */
 export function hasRecovered(entries: List<Outcome>): boolean {
-  const o = last(new List<Outcome>(entries.items.filter(o2 => o2.latest || isActionEntry(o2) && o2.status !== -1)))
+  const o = last(
+    new List<Outcome>(entries.items.filter(o2 => o2.latest || isActionEntry(o2) && o2.status !== statusPending)),
+  )
   if (o !== null) return !showsFailure(o)
   return false
 }
@@ -583,7 +589,7 @@ export function hasRecovered(entries: List<Outcome>): boolean {
 /**
  * A result, with the facts that were recorded when its operation began. A migration has no time: with times, the scheduler would order
  * its two halves by the clocks of two nodes. Without them, it assumes that the resource is active on both until the source has stopped it.
- * (spec/cluster/outcomes.mu:296)
+ * (spec/cluster/outcomes.mu:290)
  */
 export function completing(begun: Outcome | null, result: Outcome): Outcome {
   if (begun === null) return result
@@ -597,24 +603,27 @@ export function completing(begun: Outcome | null, result: Outcome): Outcome {
 
 /**
  * Whether a probe with old parameters has found nothing, or has rejected them after a cleanup. That proves nothing about the new
- * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:309)
+ * parameters, so the history is dropped, and the scheduler probes again. (spec/cluster/outcomes.mu:303)
  */
 export function provesNothing(history: History, result: Outcome): boolean {
   return history.changedSinceStart !== null &&
-    (!mayRun(List.of<Outcome>(result)) || history.cleanedUp && result.status === 0 && among<number>(result.code, 2, 6))
+    (!mayRun(List.of<Outcome>(result)) ||
+      history.cleanedUp &&
+        result.status === statusDone &&
+        among<number>(result.code, exitInvalidParameter, exitNotConfigured))
 }
 
 /**
  * Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
- * (spec/cluster/outcomes.mu:314)
+ * (spec/cluster/outcomes.mu:313)
  */
 export function withParametersSettled(history: History, result: Outcome): History {
   let history2: History = history
   if (result.parameters !== 'Same' || history2.changedSinceStart === null) {
     return history2
   }
-  const change: Change = (result.task === 'compare' && includes(indices(comparisons), result.code)
-    ? itemAt(comparisons, result.code, '317:78')
+  const change: Change = (result.task === taskCompare && includes(indices(comparisons), result.code)
+    ? itemAt(comparisons, result.code, '316:80')
     : showsFailure(result) ? 'Restarting' : 'Same') as Change
   history2 = alter(history2, { changedSinceStart: change === 'Same' ? null : change })
   return history2
@@ -622,13 +631,13 @@ export function withParametersSettled(history: History, result: Outcome): Histor
 
 /**
  * Applies the comparison of the last failure, unless the definition has changed again meanwhile.
- * (spec/cluster/outcomes.mu:324)
+ * (spec/cluster/outcomes.mu:323)
  */
 export function withFailureCompared(history: History, result: Outcome): History {
   if (result.parameters !== 'Same') {
     return history
   }
-  const change: Change = (result.status === 0 && result.code === 0 ? 'Same' : 'Restarting') as Change
+  const change: Change = (result.status === statusDone && result.code === exitOk ? 'Same' : 'Restarting') as Change
   return alter(history, {
     outcomes: new List<Outcome>(
       history.outcomes.items.map(o => awaitsComparison(o) ? alter(o, { parameters: change }) : o),
@@ -638,10 +647,10 @@ export function withFailureCompared(history: History, result: Outcome): History 
 
 /**
  * Updates the fail count, which is kept per operation. A failed probe does not increase it, but its exit reason is recorded.
- * (spec/cluster/outcomes.mu:333)
+ * (spec/cluster/outcomes.mu:332)
  */
 export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: boolean): Own {
-  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '334:16')
+  const before2 = sum(own.failures.items.filter(f => isOf(f, job)).map(f => f.count), '333:16')
   const now = Failures$({
     name: job.name,
     number: job.number,
@@ -658,12 +667,12 @@ export function withFailureCounted(own: Own, job: Job, ending: Ending, fatal: bo
   return alter(own, { failures: new List<Failures>(sortBy(append(others, now).items, f3 => [f3.name])) })
 }
 
-/** spec/cluster/outcomes.mu:348 */
+/** spec/cluster/outcomes.mu:347 */
 export function isOf(f: Failures, job: Job): boolean {
   return f.name === job.name && f.number === job.number && f.task === job.task && f.interval === job.interval
 }
 
-/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:352) */
+/** Clears a resource's fail counts and its record of the last failure. (spec/cluster/outcomes.mu:351) */
 export function withFailuresCleared(own: Own, name2: string): Own {
   return alter(own, {
     failures: new List<Failures>(own.failures.items.filter(f => f.name !== name2)),
@@ -673,13 +682,15 @@ export function withFailuresCleared(own: Own, name2: string): Own {
 
 /**
  * A failed monitor keeps running, so its entry stays, without a result. Its next result is then reported, whatever it is.
- * (spec/cluster/outcomes.mu:358)
+ * (spec/cluster/outcomes.mu:357)
  */
 export function withoutFailures(h: History): History {
   return alter(h, {
     outcomes: new List<Outcome>(
       h.outcomes.items.filter(o => !o.latest).map(
-        o => isMonitorEntry(o) && showsFailure(o) ? alter(o, { status: -2, code: -1, changed: null }) : o
+        o => isMonitorEntry(o) && showsFailure(o)
+          ? alter(o, { status: statusUnknown, code: exitUnknown, changed: null })
+          : o
       ),
     ),
   })
@@ -699,9 +710,9 @@ export function withOutdatedParameters(own: Own, names: SortedSet<string>): Own 
               changedSinceStart: mayRun(h.outcomes) ? 'Unrecorded' : null,
               outcomes: new List<Outcome>(
                 h.outcomes.items.map(
-                  o => isActionEntry(o) && o.status !== -1
+                  o => isActionEntry(o) && o.status !== statusPending
                     ? o
-                    : o.latest && among<string>(o.task, 'start', 'monitor')
+                    : o.latest && among<string>(o.task, taskStart, taskMonitor)
                         ? alter(o, { parameters: 'Unrecorded' })
                         : alter(o, { parameters: 'Restarting' })
                 ),
@@ -769,24 +780,24 @@ export function withoutMonitor(own: Own, job: Job): Own {
   )
   const recovered = size(current) > 1 &&
     itemAt(current, 0, '415:27').latest &&
-    itemAt(current, 1, '415:56').status === 0 &&
-    !showsFailure(itemAt(current, 1, '415:100'))
+    itemAt(current, 1, '415:56').status === statusDone &&
+    !showsFailure(itemAt(current, 1, '415:109'))
   const kept = new List<Outcome>(all.items.filter(o2 => !isOfMonitor(o2, job) || o2.latest && !recovered))
   return withOutcomes(
     own,
     job,
     kept.items.some(o3 => isOfMonitor(o3, job))
-      ? append(kept, alter(outcome(job, 1, -1, 0, false), { changed: null }))
+      ? append(kept, alter(outcome(job, statusCancelled, exitUnknown, 0, false), { changed: null }))
       : kept,
   )
 }
 
-/** spec/cluster/outcomes.mu:424 */
+/** spec/cluster/outcomes.mu:425 */
 export function isOfMonitor(o: Outcome, job: Job): boolean {
   return o.task === job.task && o.interval === job.interval
 }
 
-/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:427) */
+/** Sets a transient attribute, or removes it with `None`. (spec/cluster/outcomes.mu:428) */
 export function withTransientValue(own: Own, name2: string, value: Value | null): Own {
   const others = new List<Block>(own.transient.items.filter(b => !has(keysOf(b.values), name2)))
   return alter(own, {
@@ -801,69 +812,21 @@ export function withTransientValue(own: Own, name2: string, value: Value | null)
 
 /**
  * Records that the node has been unfenced. The mark lasts until the node is fenced or its daemon restarts.
- * (spec/cluster/outcomes.mu:438)
+ * (spec/cluster/outcomes.mu:439)
  */
 export function withUnfencedMark(own: Own): Own {
   return withTransientValue(own, '#node-unfenced', valueOne)
 }
 
-/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:451) */
+/** Whether an online node has a pending operation. (spec/cluster/outcomes.mu:452) */
 export function busy(node: NodeEntry): boolean {
   const p = node.peer
-  if (p !== null) return p.online > 0 && p.histories.items.some(h => h.outcomes.items.some(o => o.status === -1))
+  if (p !== null) return p.online > 0 &&
+    p.histories.items.some(h => h.outcomes.items.some(o => o.status === statusPending))
   return false
 }
 
-/**
- * Whether a recurring monitor has found the resource running, as after a start by hand.
- * (spec/cluster/outcomes.mu:457)
- */
-export function isSeenRunning(entries: List<Outcome>): boolean {
-  return entries.items.some(o => isMonitorEntry(o) && o.status === 0 && among<number>(o.code, 0, 8))
-}
-
-/**
- * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
- * (spec/cluster/outcomes.mu:461)
- */
-export function runs(entries: List<Outcome>): boolean {
-  return isSeenRunning(entries) ||
-    given(
-      last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && (o.status !== -1 || o.task !== 'monitor')))),
-      it =>
-        it === null
-          ? false
-          : it.status !== 0
-              ? it.task !== 'monitor' && it.task !== 'start'
-              : it.task === 'monitor' ? it.code === 0 || it.code === 8 : it.task !== 'stop' || it.code !== 0,
-    )
-}
-
-/**
- * Whether the resource is running, or a failed or pending action may have left it running.
- * (spec/cluster/outcomes.mu:472)
- */
-export function mayRun(entries: List<Outcome>): boolean {
-  return isSeenRunning(entries) ||
-    given(
-      last(new List<Outcome>(entries.items.filter(o => isActionEntry(o)))),
-      it =>
-        it === null
-          ? size(entries) !== 0
-          : it.status !== 7 &&
-              !(it.status === 0 &&
-                (it.task === 'stop' && it.code === 0 || it.task === 'monitor' && among<number>(it.code, 5, 7))),
-    )
-}
-
-/** Whether the last action is a failed demotion. (spec/cluster/outcomes.mu:482) */
-export function mayStillBePromoted(entries: List<Outcome>): boolean {
-  const o = lastAction(entries)
-  if (o !== null) return o.task === 'demote' && showsFailure(o)
-  return false
-}
-
-/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:488) */
+/** An operation of the agent that a history names, outside any transition. (spec/cluster/outcomes.mu:458) */
 export function jobFor(h: History, task: string, timeout: number): Job {
   return Job$({
     name: h.name,
@@ -874,7 +837,7 @@ export function jobFor(h: History, task: string, timeout: number): Job {
     task,
     interval: 0,
     timeout,
-    expected: task === 'monitor' ? 7 : 0,
+    expected: task === taskMonitor ? exitNotRunning : exitOk,
     notifies: null,
   })
 }

@@ -3,7 +3,8 @@
 import { alter, given, last, negate, size, sortBy } from '../../src/core/ops.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, maker } from '../../src/core/value.ts'
-import { type Own, mayRun, nodeHistoryOf } from '../cluster/outcomes.ts'
+import { mayRun } from '../cluster/history-entries.ts'
+import { type Own, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { type Failures, type History, HistoryShape, type NodeEntry, type Peer } from '../policy/cib.ts'
 import type { Block } from '../policy/values.ts'
 

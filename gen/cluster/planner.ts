@@ -79,6 +79,7 @@ import {
 } from '../cluster/ticket-loss.ts'
 import { gateProtocol, protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
 import type { Cib } from '../policy/cib.ts'
+import { taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart } from '../policy/ocf.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
 import type { Work_ } from '../policy/state.ts'
 
@@ -99,7 +100,7 @@ const { itemAt, replaceAt } = partialOps(file)
  * - `urgent`: a ticket is lost while actions are in flight, or while the cluster is `startingUp` and waits for its nodes.
  * - `hasLeftovers`: a member has yet to probe a resource that its previous daemon may have left active.
  *
- * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:38)
+ * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:39)
  */
 export type PlanInput = Rec & {
   readonly cluster: Cluster
@@ -122,7 +123,7 @@ export type PlanInput = Rec & {
  * - `replans`: when and why to plan again. Without any, the cluster rests after these steps.
  * - `notifiesOnce`: the next plan would only repeat the notifications until a fencing or another action has ended.
  * - `cluster`, `transition`, `graph`: the replica with its locks, and the scheduler's result. Its `deferred` actions are no steps.
- * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:73)
+ * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:74)
  */
 export type TransitionPlan = Rec & {
   readonly steps: SortedMap<number, Step>
@@ -211,7 +212,7 @@ const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
 const Passes$ = maker<Deed>('kind')
 const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 
-/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:55) */
+/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:56) */
 export function idleInput(cib: Cib): PlanInput {
   return PlanInput$({
     cluster: Cluster$({ source: '', cib, hosts: emptyMap<NodeId, number>() }),
@@ -230,7 +231,7 @@ export function idleInput(cib: Cib): PlanInput {
   })
 }
 
-/** spec/cluster/planner.mu:86 */
+/** spec/cluster/planner.mu:87 */
 export function planTransition(input2: PlanInput): TransitionPlan {
   const cluster = withLocks(input2.cluster, input2.locks)
   const cib = schedulerInput(cluster.cib, input2)
@@ -314,7 +315,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
 
 /**
  * A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
- * (spec/cluster/planner.mu:140)
+ * (spec/cluster/planner.mu:141)
  */
 export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string> {
   if (size(input2.doubted) === 0) {
@@ -330,12 +331,12 @@ export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string>
   return union(configured, intersect(input2.doubted, keysOf(input2.memory.unverified)))
 }
 
-/** spec/cluster/planner.mu:148 */
+/** spec/cluster/planner.mu:149 */
 export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
   return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
 }
 
-/** spec/cluster/planner.mu:152 */
+/** spec/cluster/planner.mu:153 */
 export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   let cib2: Cib = cib
   if (!input2.urgent) {
@@ -345,9 +346,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '163:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '164:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '164:37'), history), '164:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '165:37'), history), '165:5'),
     })
   }
   if (input2.protocol < gateProtocol) {
@@ -360,7 +361,7 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   return cib2
 }
 
-/** The fail counts to clear before anything else. (spec/cluster/planner.mu:178) */
+/** The fail counts to clear before anything else. (spec/cluster/planner.mu:179) */
 export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
@@ -371,7 +372,7 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
 
 /**
  * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
- * (spec/cluster/planner.mu:185)
+ * (spec/cluster/planner.mu:186)
  */
 export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: number): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -381,7 +382,7 @@ export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: 
 
 /**
  * Removes the steps that have to wait for an event, and the orderings that would never be met.
- * (spec/cluster/planner.mu:190)
+ * (spec/cluster/planner.mu:191)
  */
 export function possibleSteps(
   steps: SortedMap<number, Step>,
@@ -406,7 +407,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:206) */
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:207) */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -429,13 +430,13 @@ export function informedSteps(
   return steps2
 }
 
-/** spec/cluster/planner.mu:222 */
+/** spec/cluster/planner.mu:223 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:225 */
+/** spec/cluster/planner.mu:226 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -444,7 +445,9 @@ export function secureMigrations(
   protocol: number,
 ): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
-  const activates = steps2.values.some(s => among<string>(taskOf(s), 'start', 'promote', 'migrate_to', 'migrate_from'))
+  const activates = steps2.values.some(
+    s => among<string>(taskOf(s), taskStart, taskPromote, taskMigrateTo, taskMigrateFrom)
+  )
   if (size(doubted) !== 0 && (!awaitsProbes || protocol >= gateProtocol && activates)) {
     steps2 = withReprobes(steps2, work, doubted)
     if (protocol >= gateProtocol) {
@@ -458,7 +461,7 @@ export function secureMigrations(
 
 /**
  * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:247)
+ * (spec/cluster/planner.mu:248)
  */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
@@ -489,9 +492,9 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:268 */
+/** spec/cluster/planner.mu:269 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&
-    plan.steps.values.some(s2 => taskOf(s2) === 'notify')
+    plan.steps.values.some(s2 => taskOf(s2) === taskNotify)
 }

@@ -3,10 +3,12 @@
 import { alter, among, dropKeys, emptySet, given, mapValues, pairs, size, union } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
-import { type Job, isActionEntry, isProbe, nodeHistoryOf, outcomesOf, showsFailure } from '../cluster/outcomes.ts'
+import { isActionEntry, showsFailure } from '../cluster/history-entries.ts'
+import { type Job, isProbe, nodeHistoryOf, outcomesOf } from '../cluster/outcomes.ts'
 import { type Deed, type Step, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import { isUrgent, withoutTicket } from '../cluster/ticket-loss.ts'
 import type { Cib } from '../policy/cib.ts'
+import { statusDone, taskMonitor, taskStart } from '../policy/ocf.ts'
 import type { Work_ } from '../policy/state.ts'
 
 /**
@@ -28,7 +30,7 @@ const Passes$ = maker<Deed>('kind')
  * The steps that need not wait for the answers of the probes. These are all of them if the others only start resources, unless a probe
  * is `likelyActive`. Fencing never waits, and neither do the stops for a lost ticket or a lost quorum, which have deadlines.
  * Probes that follow an unfencing are waited for only if one is `likelyActive`, and while `unfencingWorks`, since it may fail for ever.
- * `promotingAfterProbes` still covers them. (spec/cluster/probes-first.mu:19)
+ * `promotingAfterProbes` still covers them. (spec/cluster/probes-first.mu:20)
  */
 export function probesFirst(
   steps: SortedMap<number, Step>,
@@ -56,7 +58,7 @@ export function probesFirst(
     !work.options.quorate && work.options.policy !== 'Freeze' && work.options.policy !== 'Ignore') {
     return steps
   }
-  if (onlyStarts(steps) && !(likelyActive && steps.values.some(s4 => taskOf(s4) === 'start'))) {
+  if (onlyStarts(steps) && !(likelyActive && steps.values.some(s4 => taskOf(s4) === taskStart))) {
     return steps
   }
   return necessaryFor(steps, union(probes, urgentAmong(steps, work.cib)))
@@ -65,7 +67,7 @@ export function probesFirst(
 /**
  * Skips the probes whose answer is in the history. If the scheduler matches the members of a cloned group on one node to different
  * instances, it asks for such a probe in every graph, and the rest of the graph would never run.
- * (spec/cluster/probes-first.mu:36)
+ * (spec/cluster/probes-first.mu:37)
  */
 export function withoutAnsweredProbes(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return mapValues(
@@ -80,14 +82,14 @@ export function withoutAnsweredProbes(steps: SortedMap<number, Step>, cib: Cib):
   )
 }
 
-/** spec/cluster/probes-first.mu:44 */
+/** spec/cluster/probes-first.mu:45 */
 export function isAnswered(probe: Job, host: number, cib: Cib): boolean {
-  return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, host, '45:40')), probe).items.some(
-    o => isActionEntry(o) && o.task === 'monitor' && o.status === 0 && !showsFailure(o)
+  return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, host, '46:40')), probe).items.some(
+    o => isActionEntry(o) && o.task === taskMonitor && o.status === statusDone && !showsFailure(o)
   )
 }
 
-/** spec/cluster/probes-first.mu:48 */
+/** spec/cluster/probes-first.mu:49 */
 export function urgentAmong(steps: SortedMap<number, Step>, cib: Cib): SortedSet<number> {
   const names = withoutTicket(cib)
   return setOf<number>(
@@ -97,7 +99,7 @@ export function urgentAmong(steps: SortedMap<number, Step>, cib: Cib): SortedSet
   )
 }
 
-/** spec/cluster/probes-first.mu:53 */
+/** spec/cluster/probes-first.mu:54 */
 export function onlyStarts(steps: SortedMap<number, Step>): boolean {
-  return steps.values.every(s => among<string>(taskOf(s), '', 'monitor', 'start'))
+  return steps.values.every(s => among<string>(taskOf(s), '', taskMonitor, taskStart))
 }

@@ -22,6 +22,7 @@ import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
 import { isProbe } from '../cluster/outcomes.ts'
 import { type Deed, DeedShape, type Step } from '../cluster/steps.ts'
+import { taskStart } from '../policy/ocf.ts'
 
 /**
  * An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules`
@@ -37,7 +38,7 @@ const { int } = partialOps(file)
  * - `followers`: for each step, the steps that wait for it.
  * - `flying`: the operations in flight, with the ids of their steps.
  * - `load`: for each host, how many of those count towards its window, the controller's limit on probes and starts in flight per node.
- * - `fences`, `releases`: the fencing steps and the shutdown steps. (spec/cluster/progress.mu:13)
+ * - `fences`, `releases`: the fencing steps and the shutdown steps. (spec/cluster/progress.mu:14)
  */
 export type StepIndex = Rec & {
   readonly followers: SortedMap<number, SortedSet<number>>
@@ -70,7 +71,7 @@ export const noSteps: StepIndex = StepIndex$({
   releases: emptySet<number>(),
 })
 
-/** spec/cluster/progress.mu:22 */
+/** spec/cluster/progress.mu:23 */
 export function indexOf(steps: SortedMap<number, Step>): StepIndex {
   let followers: SortedMap<number, List<number>> = emptyMap<number, List<number>>()
   for (const [id, s] of pairs(steps)) {
@@ -97,12 +98,12 @@ export function indexOf(steps: SortedMap<number, Step>): StepIndex {
 
 /**
  * The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
- * (spec/cluster/progress.mu:43)
+ * (spec/cluster/progress.mu:44)
  */
 export function windowOf(command: Deed): number | null {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    if (isProbe(job) || job.task === 'start') {
+    if (isProbe(job) || job.task === taskStart) {
       return h
     }
   }
@@ -111,7 +112,7 @@ export function windowOf(command: Deed): number | null {
   }
 }
 
-/** spec/cluster/progress.mu:48 */
+/** spec/cluster/progress.mu:49 */
 export function withLoadChanged(
   load: SortedMap<number, number>,
   command: Deed,
@@ -121,11 +122,11 @@ export function withLoadChanged(
     return load
   }
   const host = windowOf(command) ?? 0
-  const now = int((get(load, host) ?? 0) + more, '51:13')
+  const now = int((get(load, host) ?? 0) + more, '52:13')
   return now === 0 ? dropKeys(load, setOf<number>([host])) : merge(load, mapOf<number, number>([[host, now]]))
 }
 
-/** The index after a step has begun. (spec/cluster/progress.mu:56) */
+/** The index after a step has begun. (spec/cluster/progress.mu:57) */
 export function withBegun(index: StepIndex, id: number, command: Deed): StepIndex {
   let index2: StepIndex = index
   if (command.kind === 'Runs') {
@@ -141,7 +142,7 @@ export function withBegun(index: StepIndex, id: number, command: Deed): StepInde
   return index2
 }
 
-/** The index after a step has finished. (spec/cluster/progress.mu:64) */
+/** The index after a step has finished. (spec/cluster/progress.mu:65) */
 export function withoutStep(index: StepIndex, id: number, step: Step): StepIndex {
   const command = step.deed
   const others = without(get(index.flying, command) ?? emptySet<number>(), setOf<number>([id]))

@@ -20,6 +20,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } f
 import { type Job, JobShape, isProbe, sameResource } from '../cluster/outcomes.ts'
 import { jobOf } from '../cluster/steps.ts'
 import type { Cib, ResourceEntry } from '../policy/cib.ts'
+import { taskMonitor, taskPromote, taskStart, taskStop } from '../policy/ocf.ts'
 import type { Transition } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
 import type { Action, Resource, Task, Work_ } from '../policy/state.ts'
@@ -35,21 +36,21 @@ import { boolValue, emptyContext, merged } from '../policy/values.ts'
 const file = 'spec/cluster/recovery.mu'
 const { int, itemAt, min, nested, round } = partialOps(file)
 
-/** Where the transition starts the resource after the stop. (spec/cluster/recovery.mu:15) */
+/** Where the transition starts the resource after the stop. (spec/cluster/recovery.mu:16) */
 export type Intent = 'Local' | 'Elsewhere' | 'Nowhere'
 
 /**
  * The hint for one stop. `left` is the number of recoveries left on this node, or `None` if no counted failure caused the stop.
- * (spec/cluster/recovery.mu:18)
+ * (spec/cluster/recovery.mu:19)
  */
 export type Notice = Rec & { readonly planned: Intent; readonly left: number | null }
 
-/** A resource operation in the graph. (spec/cluster/recovery.mu:21) */
+/** A resource operation in the graph. (spec/cluster/recovery.mu:22) */
 export type Planned = Rec & { readonly resource: number; readonly host: number; readonly job: Job }
 
 /**
  * A resource that is stopped because it failed, and the CIB entries of the primitives that are stopped because they depend on it.
- * (spec/cluster/recovery.mu:63)
+ * (spec/cluster/recovery.mu:64)
  */
 export type Cause = Rec & { readonly resource: number; readonly left: number; readonly dependents: SortedSet<number> }
 
@@ -92,11 +93,11 @@ const Planned$ = maker<Planned>('resource', 'host', 'job')
 const Notice$ = maker<Notice>('planned', 'left')
 const Cause$ = maker<Cause>('resource', 'left', 'dependents')
 
-/** spec/cluster/recovery.mu:23 */
+/** spec/cluster/recovery.mu:24 */
 export function plannedIn(transition: Transition, task: Task, called: string): List<Planned> {
   const work = transition.work
   return new List<Planned>(
-    transition.synapses.items.map(s => itemAt(work.actions, s.action, '27:15')).filter(
+    transition.synapses.items.map(s => itemAt(work.actions, s.action, '28:15')).filter(
       a => a.task === task && isReal(a)
     ).map(
       a => Planned$({ resource: a.resource ?? 0, host: a.host ?? 0, job: jobOf(work, a.resource ?? 0, called, a.key) })
@@ -104,34 +105,34 @@ export function plannedIn(transition: Transition, task: Task, called: string): L
   )
 }
 
-/** spec/cluster/recovery.mu:31 */
+/** spec/cluster/recovery.mu:32 */
 export function isReal(action: Action): boolean {
   return !action.pseudo && action.resource !== null && action.host !== null
 }
 
 /**
  * The hint for each stop on a host. A resource that is stopped because of another's failure inherits that resource's count.
- * (spec/cluster/recovery.mu:34)
+ * (spec/cluster/recovery.mu:35)
  */
 export function recoveryHintsOn(transition: Transition, host: number): SortedMap<Job, Notice> {
   const work = transition.work
-  const stops = new List<Planned>(plannedIn(transition, 'Stop', 'stop').items.filter(s => s.host === host))
+  const stops = new List<Planned>(plannedIn(transition, 'Stop', taskStop).items.filter(s => s.host === host))
   if (size(stops) === 0) {
     return emptyMap<Job, Notice>()
   }
-  const starts = plannedIn(transition, 'Start', 'start')
+  const starts = plannedIn(transition, 'Start', taskStart)
   const causes = causesOf(work, stops)
   let notices: SortedMap<Job, Notice> = emptyMap<Job, Notice>()
   for (const stop of stops.items) {
     const planned = intentOf(starts, stop.job, host)
     const tries = new List<number>(
       causes.items.filter(
-        c => c.resource === stop.resource || has(c.dependents, itemAt(work.resources, stop.resource, '46:44').entry)
+        c => c.resource === stop.resource || has(c.dependents, itemAt(work.resources, stop.resource, '47:44').entry)
       ).map(c => c.left),
     )
     const left: number | null = (size(tries) === 0
       ? null
-      : planned === 'Local' ? min(tries, '48:76') : 0) as number | null
+      : planned === 'Local' ? min(tries, '49:76') : 0) as number | null
     const key = stop.job
     notices = put(notices, key, Notice$({ planned, left }))
   }
@@ -140,21 +141,21 @@ export function recoveryHintsOn(transition: Transition, host: number): SortedMap
 
 /**
  * Any instance of an anonymous clone counts as the same resource, since its agent cannot tell them apart.
- * (spec/cluster/recovery.mu:55)
+ * (spec/cluster/recovery.mu:56)
  */
 export function intentOf(starts: List<Planned>, job: Job, host: number): Intent {
   const hosts = setOf<number>(starts.items.filter(s => sameResource(s.job, job)).map(s => s.host))
   return has(hosts, host) ? 'Local' : size(hosts) === 0 ? 'Nowhere' : 'Elsewhere'
 }
 
-/** spec/cluster/recovery.mu:65 */
+/** spec/cluster/recovery.mu:66 */
 export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
-  const stopping = setOf<number>(stops.items.map(s => itemAt(work.resources, s.resource, '66:20').entry))
+  const stopping = setOf<number>(stops.items.map(s => itemAt(work.resources, s.resource, '67:20').entry))
   let causes: List<Cause> = List.of<Cause>()
   for (const stop of stops.items) {
     const left = recoveriesLeft(work, stop.resource, stop.host)
     if (left !== null) {
-      const dependents = dependentsAmong(work.cib, itemAt(work.resources, stop.resource, '70:50').entry, stopping)
+      const dependents = dependentsAmong(work.cib, itemAt(work.resources, stop.resource, '71:50').entry, stopping)
       causes = append(causes, Cause$({ resource: stop.resource, left, dependents }))
     } else {}
   }
@@ -163,27 +164,27 @@ export function causesOf(work: Work_, stops: List<Planned>): List<Cause> {
 
 /**
  * `migration-threshold` minus the fail count on this node, which includes the current failure.
- * (spec/cluster/recovery.mu:78)
+ * (spec/cluster/recovery.mu:79)
  */
 export function recoveriesLeft(work: Work_, r: number, host: number): number | null {
-  const resource = itemAt(work.resources, r, '79:18')
+  const resource = itemAt(work.resources, r, '80:18')
   const count = unexpiredFailCount(work, r, host, failureTimeoutOf(work, r)).count
   if (!resource.failed || count === 0) {
     return null
   }
   const unlimited = resource.threshold === 0 || resource.threshold >= infinity && count < infinity
-  return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '83:54'))
+  return unlimited ? infinity : Math.max(0, int(resource.threshold - count, '84:54'))
 }
 
 /**
  * The entries in `among` that are ordered after a primitive, directly or through other entries in `among`.
- * (spec/cluster/recovery.mu:87)
+ * (spec/cluster/recovery.mu:88)
  */
 export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<number>): SortedSet<number> {
   let found: SortedSet<number> = emptySet<number>()
   let latest: SortedSet<number> = setOf<number>([entry])
   for (let turn = 0; size(latest) !== 0; turn++) {
-    round(turn, 100000, '90:3')
+    round(turn, 100000, '91:3')
     let behind: SortedSet<number> = emptySet<number>()
     for (const e of latest.items) {
       behind = union(behind, orderedBehind(cib, e))
@@ -196,12 +197,12 @@ export function dependentsAmong(cib: Cib, entry: number, among2: SortedSet<numbe
 
 /**
  * The later members of the entry's ordered group, and the resources that a mandatory ordering starts after the entry or its parents.
- * (spec/cluster/recovery.mu:100)
+ * (spec/cluster/recovery.mu:101)
  */
 export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   const own = lineage(cib, entry)
   let behind: SortedSet<number> = emptySet<number>()
-  for (const parent of own.items.map(e => itemAt(cib.resources, e, '103:18'))) {
+  for (const parent of own.items.map(e => itemAt(cib.resources, e, '104:18'))) {
     if (parent.sort === 'Group' && boolValue(merged(parent.meta, emptyContext), 'ordered', true)) {
       behind = union(behind, setOf<number>(parent.members.items.filter(m => m > entry)))
     }
@@ -211,7 +212,7 @@ export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
       if (constraint.kind === 'Ordered') {
         const { _1: o } = constraint
         if (has(own, o.first) && o.strength === 'Mandatory') {
-          if (among<string>(o.firstTask, 'start', 'promote') && o.nextTask === 'start') {
+          if (among<string>(o.firstTask, taskStart, taskPromote) && o.nextTask === taskStart) {
             behind = union(behind, setOf<number>([o.next]))
           }
           break matched
@@ -225,22 +226,22 @@ export function orderedBehind(cib: Cib, entry: number): SortedSet<number> {
   return behind
 }
 
-/** A resource's entry and the entries of all groups and clones that contain it. (spec/cluster/recovery.mu:119) */
+/** A resource's entry and the entries of all groups and clones that contain it. (spec/cluster/recovery.mu:120) */
 export function lineage(cib: Cib, entry: number): SortedSet<number> {
   return nested(
     () => {
-      const parent = itemAt(cib.resources, entry, '119:52').parent
+      const parent = itemAt(cib.resources, entry, '120:52').parent
       if (parent === null) return setOf<number>([entry])
       return union(setOf<number>([entry]), lineage(cib, parent))
     },
-    '119:1',
+    '120:1',
   )
 }
 
 /**
  * The settling stops that are due. A settling stop repeats the stop of an inactive resource, to inform its agent that an announced
  * restart on this node has been abandoned. `promised` holds the stops that announced one.
- * (spec/cluster/recovery.mu:128)
+ * (spec/cluster/recovery.mu:129)
  */
 export function settlingStopsDue(
   transition: Transition,
@@ -250,9 +251,9 @@ export function settlingStopsDue(
   if (size(promised) === 0) {
     return emptyMap<Job, Notice>()
   }
-  const starts = plannedIn(transition, 'Start', 'start')
+  const starts = plannedIn(transition, 'Start', taskStart)
   const probes = new List<Planned>(
-    plannedIn(transition, 'Monitor', 'monitor').items.filter(p => p.host === host && isProbe(p.job)),
+    plannedIn(transition, 'Monitor', taskMonitor).items.filter(p => p.host === host && isProbe(p.job)),
   )
   return mapOf<Job, Notice>(
     promised.items.filter(
@@ -265,10 +266,10 @@ export function settlingStopsDue(
 
 /**
  * Whether the resource is managed and inactive on the host, and the host is online, clean and not in maintenance.
- * (spec/cluster/recovery.mu:142)
+ * (spec/cluster/recovery.mu:143)
  */
 export function mayStop(work: Work_, job: Job, host: number): boolean {
-  const node = itemAt(work.hosts, host, '143:14')
+  const node = itemAt(work.hosts, host, '144:14')
   const instances = new List<Resource>(
     work.resources.items.filter(r => r.name === job.name && (job.number === null || r.number === job.number)),
   )

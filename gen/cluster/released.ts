@@ -3,6 +3,7 @@
 import type { List, SortedMap } from '../../src/core/value.ts'
 import { type Step, withoutUnsafeRecoveries } from '../cluster/steps.ts'
 import type { Outcome } from '../policy/cib.ts'
+import { statusPending, taskMonitor, taskStop } from '../policy/ocf.ts'
 import type { Work_ } from '../policy/state.ts'
 
 /**
@@ -46,7 +47,7 @@ export const backOffProtocol: number = 8
 /** From this version on, a failure expires at the end of its `failure-timeout`, rather than at the next tick. */
 export const timelyExpiryProtocol: number = 8
 
-/** spec/cluster/released.mu:26 */
+/** spec/cluster/released.mu:27 */
 export function withoutDoubtfulStarts(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -57,9 +58,9 @@ export function withoutDoubtfulStarts(
 
 /**
  * Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
- * (spec/cluster/released.mu:30)
+ * (spec/cluster/released.mu:31)
  */
 export function isPrecaution(outcomes: List<Outcome>): boolean {
-  return outcomes.items.some(o => o.latest && o.task === 'monitor' && o.interval === 0) &&
-    outcomes.items.some(o2 => o2.task === 'stop' && o2.status === -1)
+  return outcomes.items.some(o => o.latest && o.task === taskMonitor && o.interval === 0) &&
+    outcomes.items.some(o2 => o2.task === taskStop && o2.status === statusPending)
 }

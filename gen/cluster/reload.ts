@@ -4,6 +4,7 @@ import { emptySet, size, subset } from '../../src/core/ops.ts'
 import { List, type SortedSet } from '../../src/core/value.ts'
 import { type Job, type Own, awaitsComparison, failureComparisonFor, jobFor } from '../cluster/outcomes.ts'
 import type { Change } from '../policy/cib.ts'
+import { taskCompare } from '../policy/ocf.ts'
 
 /**
  * Changed parameters. A change restarts a resource, unless its agent can reload every changed parameter, or the resource already runs
@@ -17,7 +18,7 @@ import type { Change } from '../policy/cib.ts'
 /**
  * The result of a comparison. `differing` names the parameters whose values differ, and `reloadable` those that the agent can reload.
  * `ofStart`: the start operation sets one of them itself, so a reload would not apply it.
- * (spec/cluster/reload.mu:13)
+ * (spec/cluster/reload.mu:14)
  */
 export function parameterChange(differing: SortedSet<string>, ofStart: boolean, reloadable: SortedSet<string>): Change {
   return size(differing) === 0 ? 'Same' : subset(differing, reloadable) && !ofStart ? 'Reloadable' : 'Restarting'
@@ -26,12 +27,12 @@ export function parameterChange(differing: SortedSet<string>, ofStart: boolean, 
 /**
  * The comparisons that are due on a node, at most one for each resource. The parameters of the last failure are compared too, because
  * the scheduler clears a fail count if they have changed. `FailureChangedBack` (cluster/models/ordinary-day) checks that.
- * (spec/cluster/reload.mu:18)
+ * (spec/cluster/reload.mu:19)
  */
 export function comparisonsDue(own: Own): List<Job> {
   return new List<Job>(
     own.histories.items.filter(
       h => h.changedSinceStart === 'Unrecorded' || h.outcomes.items.some(o => awaitsComparison(o))
-    ).map(h => h.changedSinceStart === 'Unrecorded' ? jobFor(h, 'compare', 0) : failureComparisonFor(h)),
+    ).map(h => h.changedSinceStart === 'Unrecorded' ? jobFor(h, taskCompare, 0) : failureComparisonFor(h)),
   )
 }

@@ -21,6 +21,7 @@ import { nodeHistoryOf } from '../cluster/outcomes.ts'
 import { asOnline } from '../cluster/peers.ts'
 import { type Step, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, Constraint } from '../policy/cib.ts'
+import { taskNotify } from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
 import { type Work_, topOf, unknown_ } from '../policy/state.ts'
 
@@ -35,7 +36,7 @@ import { type Work_, topOf, unknown_ } from '../policy/state.ts'
 const file = 'spec/cluster/remote-grace.mu'
 const { itemAt, nested, replaceAt, round, valueAt } = partialOps(file)
 
-/** The CIB with these hosts online, in their last known state. (spec/cluster/remote-grace.mu:15) */
+/** The CIB with these hosts online, in their last known state. (spec/cluster/remote-grace.mu:16) */
 export function asLastReported(given2: Cib, hosts: SortedSet<number>): Cib {
   let cib: Cib = given2
   for (const h of hosts.items) {
@@ -43,8 +44,8 @@ export function asLastReported(given2: Cib, hosts: SortedSet<number>): Cib {
       nodes: replaceAt(
         cib.nodes,
         h,
-        asOnline(itemAt(given2.nodes, h, '17:45'), nodeHistoryOf(itemAt(given2.nodes, h, '17:75'))),
-        '17:20',
+        asOnline(itemAt(given2.nodes, h, '18:45'), nodeHistoryOf(itemAt(given2.nodes, h, '18:75'))),
+        '18:20',
       ),
     })
   }
@@ -53,7 +54,7 @@ export function asLastReported(given2: Cib, hosts: SortedSet<number>): Cib {
 
 /**
  * The steps that do not depend on these hosts. Fencing of other nodes proceeds, unless a notification is among the postponed steps:
- * the notification of the fencing could then be lost. (spec/cluster/remote-grace.mu:23)
+ * the notification of the fencing could then be lost. (spec/cluster/remote-grace.mu:24)
  */
 export function independentOf(
   given2: SortedMap<number, Step>,
@@ -69,7 +70,7 @@ export function independentOf(
     steps,
     setOf<number>(pairs(steps).filter(([id2, s2]) => dependsOn(s2, hosts, free)).map(([id2, s2]) => id2)),
   )
-  if (!waiting.items.some(id3 => taskOf(valueAt(steps, id3, '28:31')) === 'notify')) {
+  if (!waiting.items.some(id3 => taskOf(valueAt(steps, id3, '29:31')) === taskNotify)) {
     return dropKeys(steps, waiting)
   }
   return dropKeys(
@@ -86,7 +87,7 @@ export function independentOf(
 
 /**
  * Whether a step needs one of these hosts to take part. Fencing does not, but unfencing does.
- * (spec/cluster/remote-grace.mu:33)
+ * (spec/cluster/remote-grace.mu:34)
  */
 export function isOn(step: Step, hosts: SortedSet<number>): boolean {
   const it = step.deed
@@ -119,7 +120,7 @@ export function isOn(step: Step, hosts: SortedSet<number>): boolean {
 
 /**
  * Whether a step must wait for these hosts. `free` names the unrelated resources. Probes on other hosts never wait: they change
- * nothing, and a node must not shut down before its probes have run. (spec/cluster/remote-grace.mu:45)
+ * nothing, and a node must not shut down before its probes have run. (spec/cluster/remote-grace.mu:46)
  */
 export function dependsOn(step: Step, hosts: SortedSet<number>, free: SortedSet<string>): boolean {
   return isOn(step, hosts) ||
@@ -136,14 +137,14 @@ export function dependsOn(step: Step, hosts: SortedSet<number>, free: SortedSet<
 
 /**
  * The resources that are banned from all these hosts, and that no chain of colocations or orderings links to one that is not.
- * (spec/cluster/remote-grace.mu:56)
+ * (spec/cluster/remote-grace.mu:57)
  */
 export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<string> {
   const cib = work.cib
-  const configured = new List<number>(work.top.items.filter(r => !itemAt(work.resources, r, '58:51').removed))
+  const configured = new List<number>(work.top.items.filter(r => !itemAt(work.resources, r, '59:51').removed))
   let apart: SortedSet<number> = setOf<number>(
     configured.items.filter(r2 => hosts.items.every(h => isBarred(work, r2, h))).map(
-      r2 => itemAt(work.resources, r2, '59:17').entry
+      r2 => itemAt(work.resources, r2, '60:17').entry
     ),
   )
   const links = setOf<SortedSet<number>>(
@@ -151,7 +152,7 @@ export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<st
   )
   const limit = size(configured)
   for (let turn = 0; links.items.some(link => meets(link, apart) && !subset(link, apart)); turn++) {
-    round(turn, limit, '61:3')
+    round(turn, limit, '62:3')
     for (const link2 of links.items) {
       if (!subset(link2, apart)) {
         apart = without(apart, link2)
@@ -160,48 +161,48 @@ export function unrelatedTo(work: Work_, hosts: SortedSet<number>): SortedSet<st
   }
   return setOf<string>(
     indices(cib.resources).items.filter(e2 => has(apart, outermost(cib, e2))).map(
-      e2 => itemAt(cib.resources, e2, '66:12').name
+      e2 => itemAt(cib.resources, e2, '67:12').name
     ),
   )
 }
 
 /**
  * Whether the configuration alone keeps resource `r` off host `h`, whatever the status.
- * (spec/cluster/remote-grace.mu:70)
+ * (spec/cluster/remote-grace.mu:71)
  */
 export function isBarred(work: Work_, r: number, h: number): boolean {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '71:18')
+      const resource = itemAt(work.resources, r, '72:18')
       const uninvited = resource.parent === null &&
         resource.exclusive &&
         !work.locations.items.some(
-          l => l.discovery === 'Exclusive' && itemAt(l.scores, h, '75:64') !== null && topOf(work, l.resource) === r
+          l => l.discovery === 'Exclusive' && itemAt(l.scores, h, '76:64') !== null && topOf(work, l.resource) === r
         )
       return resource.device ||
         uninvited ||
         resource.locations.items.some(
-          l2 => l2.role === unknown_ && (itemAt(l2.scores, h, '79:65') ?? 0) <= negate(infinity)
+          l2 => l2.role === unknown_ && (itemAt(l2.scores, h, '80:65') ?? 0) <= negate(infinity)
         ) ||
         size(resource.members) !== 0 && resource.members.items.every(m => isBarred(work, m, h))
     },
-    '70:1',
+    '71:1',
   )
 }
 
-/** The top-level resource that contains entry `e`. (spec/cluster/remote-grace.mu:84) */
+/** The top-level resource that contains entry `e`. (spec/cluster/remote-grace.mu:85) */
 export function outermost(cib: Cib, e: number): number {
   return nested(
     () => {
-      const p = itemAt(cib.resources, e, '84:45').parent
+      const p = itemAt(cib.resources, e, '85:45').parent
       if (p !== null) return outermost(cib, p)
       return e
     },
-    '84:1',
+    '85:1',
   )
 }
 
-/** The resources that a colocation or ordering links. (spec/cluster/remote-grace.mu:90) */
+/** The resources that a colocation or ordering links. (spec/cluster/remote-grace.mu:91) */
 export function partiesTo(constraint: Constraint): SortedSet<number> {
   if (constraint.kind === 'Together') {
     const { _1: t } = constraint

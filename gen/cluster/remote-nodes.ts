@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '89a35f104a23e5f2d3e47b9ebe893dba6002fb614ffa8ec1611f5dc0cf661c47',
+  hash: '43786a308e996e40a47ddf9d7cf71efaad208d895767c41fa3dbea5f79a7c2ce',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

@@ -19,6 +19,7 @@ import type { AttributeValue } from '../cluster/attribute-values.ts'
 import type { Cluster } from '../cluster/messages.ts'
 import { sameResource } from '../cluster/outcomes.ts'
 import { type Deed, type Step, taskOf, withPredecessors } from '../cluster/steps.ts'
+import { taskStart, taskStop } from '../policy/ocf.ts'
 
 /**
  * Restarts that an agent's own attributes do not interrupt.
@@ -33,7 +34,7 @@ import { type Deed, type Step, taskOf, withPredecessors } from '../cluster/steps
 
 const Passes$ = maker<Deed>('kind')
 
-/** spec/cluster/restarts.mu:17 */
+/** spec/cluster/restarts.mu:18 */
 export function hostsWithChanges(
   cluster: Cluster,
   before2: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -49,7 +50,7 @@ export function hostsWithChanges(
   )
 }
 
-/** spec/cluster/restarts.mu:20 */
+/** spec/cluster/restarts.mu:21 */
 export function changesPromotionScores(
   before2: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
   now: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
@@ -57,7 +58,7 @@ export function changesPromotionScores(
   return union(keysOf(before2), keysOf(now)).items.some(n => !same(scoresOf(before2, n), scoresOf(now, n)))
 }
 
-/** spec/cluster/restarts.mu:22 */
+/** spec/cluster/restarts.mu:23 */
 export function scoresOf(
   written: SortedMap<NodeId, SortedMap<string, AttributeValue>>,
   node: NodeId,
@@ -67,7 +68,7 @@ export function scoresOf(
 
 /**
  * The starts that follow a stop in flight on one of these hosts, with the pseudo-actions before them. A start that waits for any other
- * action than a stop in flight is left out. (spec/cluster/restarts.mu:27)
+ * action than a stop in flight is left out. (spec/cluster/restarts.mu:28)
  */
 export function restartsUnderWay(steps: SortedMap<number, Step>, hosts: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
@@ -76,7 +77,7 @@ export function restartsUnderWay(steps: SortedMap<number, Step>, hosts: SortedSe
     matched: {
       if (it.kind === 'Runs') {
         const { host: h, job } = it
-        if (stop.begun && job.task === 'stop' && has(hosts, h)) {
+        if (stop.begun && job.task === taskStop && has(hosts, h)) {
           const needed = withPredecessors(
             steps,
             setOf<number>(
@@ -85,7 +86,7 @@ export function restartsUnderWay(steps: SortedMap<number, Step>, hosts: SortedSe
                   s.deed,
                   it2 =>
                     it2.kind === 'Runs'
-                      ? it2.host === h && it2.job.task === 'start' && sameResource(it2.job, job)
+                      ? it2.host === h && it2.job.task === taskStart && sameResource(it2.job, job)
                       : false,
                 )
               ).map(([id, s]) => id),
@@ -93,7 +94,7 @@ export function restartsUnderWay(steps: SortedMap<number, Step>, hosts: SortedSe
           )
           const waiting = new List<Step>(
             keepKeys(steps, needed).values.filter(
-              s2 => !same(s2.deed, Passes$({ kind: 'Passes' })) && !(s2.begun && taskOf(s2) === 'stop')
+              s2 => !same(s2.deed, Passes$({ kind: 'Passes' })) && !(s2.begun && taskOf(s2) === taskStop)
             ),
           )
           if (size(waiting) === 1) {

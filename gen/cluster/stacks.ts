@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: '8c24174d9d34b002e452343e2bdfd368fef01ba4d9f635b08b7cb20aac3e0b8e',
+  hash: 'd7ee6b87ff41cafd82d2aa73e72d58b8288f00e5a31b714235d0732d85a25073',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -27,19 +27,24 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
-import {
-  type Job,
-  JobShape,
-  isActionEntry,
-  isProbe,
-  mayRun,
-  nodeHistoryOf,
-  outcomesOf,
-  runs,
-  showsFailure,
-} from '../cluster/outcomes.ts'
+import { isActionEntry, mayRun, runs, showsFailure } from '../cluster/history-entries.ts'
+import { type Job, JobShape, isProbe, nodeHistoryOf, outcomesOf } from '../cluster/outcomes.ts'
 import { isOnline } from '../cluster/peers.ts'
 import type { Cib, Outcome } from '../policy/cib.ts'
+import {
+  exitNotRunning,
+  exitOk,
+  exitPromoted,
+  taskDemote,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskNotify,
+  taskPromote,
+  taskReloadAgent,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
 import { infinity } from '../policy/scores.ts'
 import {
@@ -53,6 +58,7 @@ import {
   promoted,
   stopped,
   topOf,
+  unknown_,
 } from '../policy/state.ts'
 import { operationOptions } from '../policy/unpack/failures.ts'
 import { promotedMax } from '../policy/unpack/resources.ts'
@@ -66,7 +72,7 @@ import { durationValue } from '../policy/values.ts'
 const file = 'spec/cluster/steps.mu'
 const { itemAt, round, valueAt } = partialOps(file)
 
-/** The action of a step. `host` is a node's index in the CIB. (spec/cluster/steps.mu:15) */
+/** The action of a step. `host` is a node's index in the CIB. (spec/cluster/steps.mu:17) */
 export type Deed =
   | Rec & { readonly kind: 'Passes' }
   | Rec & { readonly kind: 'Runs'; readonly host: number; readonly job: Job }
@@ -78,7 +84,7 @@ export type Deed =
 
 /**
  * `action` is the action's index in the transition, or -1 for a probe that the controller added. `after` holds the ids of the steps
- * that must finish first. (spec/cluster/steps.mu:33)
+ * that must finish first. (spec/cluster/steps.mu:35)
  */
 export type Step = Rec & {
   readonly deed: Deed
@@ -87,7 +93,7 @@ export type Step = Rec & {
   readonly begun: boolean
 }
 
-/** Identifies an action independently of its index. (spec/cluster/steps.mu:67) */
+/** Identifies an action independently of its index. (spec/cluster/steps.mu:69) */
 export type Identity = Rec & {
   readonly name: string
   readonly number: number | null
@@ -158,12 +164,12 @@ const Job$ = maker<Job>(
 /** The default timeout of an operation, in milliseconds. */
 export const defaultOperationTimeout: number = 20000
 
-/** spec/cluster/steps.mu:35 */
+/** spec/cluster/steps.mu:37 */
 export function stepsOf(cib: Cib): SortedMap<number, Step> {
   return stepsIn(runScheduler(cib))
 }
 
-/** Runs the scheduler. (spec/cluster/steps.mu:38) */
+/** Runs the scheduler. (spec/cluster/steps.mu:40) */
 export function runScheduler(cib: Cib): Transition {
   return memoised(
     'cluster/steps.runScheduler',
@@ -174,7 +180,7 @@ export function runScheduler(cib: Cib): Transition {
   )
 }
 
-/** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:41) */
+/** The steps of a transition by action index, without those that can never run. (spec/cluster/steps.mu:43) */
 export function stepsIn(transition: Transition): SortedMap<number, Step> {
   const never2 = unrunnableActions(transition)
   return mapOf<number, Step>(
@@ -182,7 +188,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
       s => [
         s.action,
         Step$({
-          deed: stepCommandOf(transition.work, itemAt(transition.work.actions, s.action, '45:47')),
+          deed: stepCommandOf(transition.work, itemAt(transition.work.actions, s.action, '47:47')),
           action: s.action,
           after: toSet(s.inputs),
           begun: false,
@@ -194,7 +200,7 @@ export function stepsIn(transition: Transition): SortedMap<number, Step> {
 
 /**
  * The actions that wait, directly or indirectly, for an action that is not in the graph.
- * (spec/cluster/steps.mu:56)
+ * (spec/cluster/steps.mu:58)
  */
 export function unrunnableActions(transition: Transition): SortedSet<number> {
   let all: SortedSet<number> = emptySet<number>()
@@ -203,7 +209,7 @@ export function unrunnableActions(transition: Transition): SortedSet<number> {
   )
   const limit = size(transition.synapses)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '59:3')
+    round(turn, limit, '61:3')
     all = union(all, more)
     more = setOf<number>(
       transition.synapses.items.filter(s2 => !has(all, s2.action) && s2.inputs.items.some(a => has(all, a))).map(
@@ -216,32 +222,32 @@ export function unrunnableActions(transition: Transition): SortedSet<number> {
 
 /**
  * The steps renumbered in the order of their `Identity`, so that execution does not depend on the order in which the scheduler created
- * the actions. (spec/cluster/steps.mu:71)
+ * the actions. (spec/cluster/steps.mu:73)
  */
 export function canonicalSteps(transition: Transition): SortedMap<number, Step> {
   const steps = stepsIn(transition)
   const order = new List<number>(
-    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '73:70'))]),
+    sortBy(keysOf(steps).items, a => [identityOf(transition.work, itemAt(transition.work.actions, a, '75:70'))]),
   )
-  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '74:19'), i] as const))
+  const numbers = mapOf<number, number>(indices(order).items.map(i => [itemAt(order, i, '76:19'), i] as const))
   return mapOf<number, Step>(
     pairs(steps).map(
       ([a2, s]) => [
-        valueAt(numbers, a2, '75:12'),
+        valueAt(numbers, a2, '77:12'),
         alter(s, {
-          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '75:42'))),
+          after: setOf<number>(s.after.items.filter(b => has(numbers, b)).map(b => valueAt(numbers, b, '77:42'))),
         }),
       ] as const
     ),
   )
 }
 
-/** spec/cluster/steps.mu:78 */
+/** spec/cluster/steps.mu:80 */
 export function identityOf(work: Work_, action: Action): Identity {
   const r = action.resource
   if (r !== null) return Identity$({
-    name: itemAt(work.resources, r, '80:20').name,
-    number: itemAt(work.resources, r, '80:52').number,
+    name: itemAt(work.resources, r, '82:20').name,
+    number: itemAt(work.resources, r, '82:52').number,
     key: action.key,
     host: action.host,
   })
@@ -251,21 +257,21 @@ export function identityOf(work: Work_, action: Action): Identity {
 /**
  * The notifications and pseudo-actions of infinite priority, which run even after an abort. As in Pacemaker, a clone's instances are
  * still notified of completed actions. This matters because agents often abort transitions by setting promotion scores.
- * (spec/cluster/steps.mu:86)
+ * (spec/cluster/steps.mu:88)
  */
 export function unabortable(steps: SortedMap<number, Step>, work: Work_): SortedSet<number> {
   return setOf<number>(
     pairs(steps).filter(
       ([id, s]) => id >= 0 &&
-        (same(s.deed, Passes$({ kind: 'Passes' })) || taskOf(s) === 'notify') &&
-        itemAt(work.actions, s.action, '92:11').priority === infinity
+        (same(s.deed, Passes$({ kind: 'Passes' })) || taskOf(s) === taskNotify) &&
+        itemAt(work.actions, s.action, '94:11').priority === infinity
     ).map(([id, s]) => id),
   )
 }
 
 /**
  * The operations in flight, with their host indices mapped by `moves` after the CIB's node list has changed.
- * (spec/cluster/steps.mu:96)
+ * (spec/cluster/steps.mu:98)
  */
 export function withHostsRemapped(
   steps: SortedMap<number, Step>,
@@ -278,7 +284,7 @@ export function withHostsRemapped(
       if (it.kind === 'Runs') {
         const { host: h, job } = it
         if (step.begun && has(keysOf(moves), h)) {
-          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '100:59'), job }) }))
+          kept = put(kept, id, alter(step, { deed: Runs$({ kind: 'Runs', host: valueAt(moves, h, '102:59'), job }) }))
           break matched
         }
       }
@@ -290,7 +296,7 @@ export function withHostsRemapped(
   return kept
 }
 
-/** spec/cluster/steps.mu:106 */
+/** spec/cluster/steps.mu:108 */
 export function hostOf(step: Step): number | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -304,7 +310,7 @@ export function hostOf(step: Step): number | null {
   return null
 }
 
-/** spec/cluster/steps.mu:111 */
+/** spec/cluster/steps.mu:113 */
 export function taskOf(step: Step): string {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -314,7 +320,7 @@ export function taskOf(step: Step): string {
   return ''
 }
 
-/** spec/cluster/steps.mu:115 */
+/** spec/cluster/steps.mu:117 */
 export function inFlight(steps: SortedMap<number, Step>): List<Step> {
   return new List<Step>(steps.values.filter(s => s.begun && s.deed.kind === 'Runs'))
 }
@@ -322,7 +328,7 @@ export function inFlight(steps: SortedMap<number, Step>): List<Step> {
 /**
  * Orders each promotion after all probes of its resource. The scheduler does so for starts, but not for the promotion of an instance
  * that is already running. A probe may find another promoted instance on a node whose daemon has restarted.
- * (spec/cluster/steps.mu:119)
+ * (spec/cluster/steps.mu:121)
  */
 export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<number, Step> {
   return mapValues(
@@ -330,7 +336,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
     s => given(
       s.deed,
       it =>
-        it.kind === 'Runs' && it.job.task === 'promote'
+        it.kind === 'Runs' && it.job.task === taskPromote
           ? alter(s, {
               after: union(
                 s.after,
@@ -344,7 +350,7 @@ export function promotingAfterProbes(steps: SortedMap<number, Step>): SortedMap<
   )
 }
 
-/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:129) */
+/** The resource that a step probes, if it is a probe. (spec/cluster/steps.mu:131) */
 export function probedResource(step: Step): string | null {
   const it = step.deed
   if (it.kind === 'Runs') {
@@ -358,29 +364,29 @@ export function probedResource(step: Step): string | null {
   }
 }
 
-/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:135) */
+/** The steps `some`, and all steps that wait for them directly or indirectly. (spec/cluster/steps.mu:137) */
 export function withSuccessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '138:3')
+    round(turn, limit, '140:3')
     more = setOf<number>(pairs(dropKeys(steps, all)).filter(([id, s]) => meets(s.after, more)).map(([id, s]) => id))
     all = union(all, more)
   }
   return all
 }
 
-/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:146) */
+/** The steps `some`, and all steps that they wait for directly or indirectly. (spec/cluster/steps.mu:148) */
 export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedSet<number> {
   let all: SortedSet<number> = some
   let more: SortedSet<number> = some
   const limit = size(steps)
   for (let turn = 0; size(more) !== 0; turn++) {
-    round(turn, limit, '149:3')
+    round(turn, limit, '151:3')
     let before2: SortedSet<number> = emptySet<number>()
     for (const id of more.items) {
-      before2 = union(before2, valueAt(steps, id, '151:41').after)
+      before2 = union(before2, valueAt(steps, id, '153:41').after)
     }
     more = only(without(before2, all), id2 => has(steps, id2))
     all = union(all, more)
@@ -390,7 +396,7 @@ export function withPredecessors(steps: SortedMap<number, Step>, some: SortedSet
 
 /**
  * The steps `some` and all that they wait for, followed by the notifications that report their completion.
- * (spec/cluster/steps.mu:159)
+ * (spec/cluster/steps.mu:161)
  */
 export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<number>): SortedMap<number, Step> {
   const kept = withPredecessors(steps, some)
@@ -398,7 +404,7 @@ export function necessaryFor(steps: SortedMap<number, Step>, some: SortedSet<num
   return dropKeys(steps, withSuccessors(steps, without(without(keysOf(steps), kept), reports)))
 }
 
-/** spec/cluster/steps.mu:164 */
+/** spec/cluster/steps.mu:166 */
 export function isPseudoOrPostNotification(step: Step): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
@@ -413,7 +419,7 @@ export function isPseudoOrPostNotification(step: Step): boolean {
 /**
  * Removes unsafe starts in a partition without quorum under `no-quorum-policy=freeze` or `demote`. The
  * scheduler recovers resources that are active in the partition, and counts a failed probe as active. But such a resource may be running
- * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:175)
+ * on an unfenced node outside the partition, so it is only stopped. (spec/cluster/steps.mu:177)
  */
 export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   const policy = work.options.policy
@@ -430,7 +436,7 @@ export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Wo
             s.deed,
             it =>
               it.kind === 'Runs'
-                ? it.job.task === 'start' &&
+                ? it.job.task === taskStart &&
                     work.cib.nodes.items.some(
                       n => nodeHistoryOf(n).histories.items.some(h => h.name === it.job.name && isDoubtful(h.outcomes))
                     )
@@ -442,7 +448,7 @@ export function withoutUnsafeRecoveries(steps: SortedMap<number, Step>, work: Wo
   )
 }
 
-/** spec/cluster/steps.mu:195 */
+/** spec/cluster/steps.mu:197 */
 export function isDoubtful(outcomes: List<Outcome>): boolean {
   return mayRun(outcomes) && !runs(outcomes)
 }
@@ -450,7 +456,7 @@ export function isDoubtful(outcomes: List<Outcome>): boolean {
 /**
  * The steps that clear existing fail counts, and can begin at once. The scheduler still places resources by those counts, so its graph may
  * stop a resource that the next one would leave alone. These steps therefore run first, and the rest of the graph is discarded.
- * (spec/cluster/steps.mu:199)
+ * (spec/cluster/steps.mu:201)
  */
 export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return keepPairs(
@@ -460,8 +466,8 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
       it =>
         it.kind === 'Forgives'
           ? size(s.after) === 0 &&
-              isOnline(itemAt(cib.nodes, it.host, '205:36')) &&
-              itemAt(cib.nodes, it.host, '205:66').failures.items.some(f => f.name === it.name)
+              isOnline(itemAt(cib.nodes, it.host, '207:36')) &&
+              itemAt(cib.nodes, it.host, '207:66').failures.items.some(f => f.name === it.name)
           : false,
     ),
   )
@@ -469,28 +475,28 @@ export function clearingsIn(steps: SortedMap<number, Step>, cib: Cib): SortedMap
 
 /**
  * Whether a stop replaces a failed action whose fail count has been cleared. Until then its `on-fail` may keep the resource stopped.
- * (spec/cluster/steps.mu:211)
+ * (spec/cluster/steps.mu:213)
  */
 export function endsClearedFailure(steps: SortedMap<number, Step>, cib: Cib): boolean {
   return steps.values.some(
     s => given(
       s.deed,
       it =>
-        it.kind === 'Runs' && it.job.task === 'stop'
-          ? hasClearedFailure(outcomesOf(nodeHistoryOf(itemAt(cib.nodes, it.host, '214:99')), it.job))
+        it.kind === 'Runs' && it.job.task === taskStop
+          ? hasClearedFailure(outcomesOf(nodeHistoryOf(itemAt(cib.nodes, it.host, '216:101')), it.job))
           : false,
     )
   )
 }
 
-/** spec/cluster/steps.mu:217 */
+/** spec/cluster/steps.mu:219 */
 export function hasClearedFailure(entries: List<Outcome>): boolean {
   return entries.items.some(o => isActionEntry(o) && showsFailure(o)) && !entries.items.some(o2 => o2.latest)
 }
 
 /**
  * Whether a fencing erases a lost node's record of a failure, whose resource the graph leaves stopped or unpromoted.
- * (spec/cluster/steps.mu:221)
+ * (spec/cluster/steps.mu:223)
  */
 export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): boolean {
   let names: SortedSet<string> = emptySet<string>()
@@ -499,11 +505,11 @@ export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): 
     matched: {
       if (it.kind === 'Fences') {
         const { host: h } = it
-        if (!isOnline(itemAt(work.cib.nodes, h, '224:54'))) {
+        if (!isOnline(itemAt(work.cib.nodes, h, '226:54'))) {
           names = union(
             names,
             setOf<string>(
-              nodeHistoryOf(itemAt(work.cib.nodes, h, '229:38')).histories.items.filter(
+              nodeHistoryOf(itemAt(work.cib.nodes, h, '231:38')).histories.items.filter(
                 one => one.outcomes.items.some(o => showsFailure(o))
               ).map(one => one.name),
             ),
@@ -518,13 +524,13 @@ export function fencesAwayFailure(steps: SortedMap<number, Step>, work: Work_): 
   }
   return names.items.some(
     name2 => allNamed(work, name2).items.every(
-      r => itemAt(work.resources, r, '237:9').place === null ||
-        itemAt(work.resources, topOf(work, r), '238:14').promotable && !isFullyPromoted(work, name2)
+      r => itemAt(work.resources, r, '239:9').place === null ||
+        itemAt(work.resources, topOf(work, r), '240:14').promotable && !isFullyPromoted(work, name2)
     )
   )
 }
 
-/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:242) */
+/** For each host, the action of the fencing step that has begun. (spec/cluster/steps.mu:244) */
 export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, string> {
   let actions: SortedMap<number, string> = emptyMap<number, string>()
   for (const step of steps.values) {
@@ -548,7 +554,7 @@ export function fencingIn(steps: SortedMap<number, Step>): SortedMap<number, str
 /**
  * The steps that can begin. A graph can contain a cycle: unfencing waits for a stop, which waits for a probe, which waits for the
  * unfencing. If no step is unblocked or in progress, the unfencing goes first, or else the probes. Neither activates a resource.
- * (spec/cluster/steps.mu:252)
+ * (spec/cluster/steps.mu:254)
  */
 export function readySteps(steps: SortedMap<number, Step>): List<number> {
   const next = new List<number>(pairs(steps).filter(([id, s]) => isUnblocked(steps, s)).map(([id, s]) => id))
@@ -569,7 +575,7 @@ export function readySteps(steps: SortedMap<number, Step>): List<number> {
 
 /**
  * Whether a step has not begun and its predecessors have finished. A shutdown also waits for the node's probes and monitors, which may
- * find a resource to stop. (spec/cluster/steps.mu:266)
+ * find a resource to stop. (spec/cluster/steps.mu:268)
  */
 export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
   return !s.begun &&
@@ -578,12 +584,12 @@ export function isUnblocked(steps: SortedMap<number, Step>, s: Step): boolean {
       s.deed,
       it =>
         it.kind === 'Releases'
-          ? !steps.values.some(other => hostOf(other) === it.host && taskOf(other) === 'monitor')
+          ? !steps.values.some(other => hostOf(other) === it.host && taskOf(other) === taskMonitor)
           : true,
     )
 }
 
-/** spec/cluster/steps.mu:274 */
+/** spec/cluster/steps.mu:276 */
 export function stepCommandOf(work: Work_, action: Action): Deed {
   if (action.pseudo) {
     return Passes$({ kind: 'Passes' })
@@ -598,35 +604,35 @@ export function stepCommandOf(work: Work_, action: Action): Deed {
   if (task === 'ClearFailures') return Forgives$({
     kind: 'Forgives',
     host: h,
-    name: itemAt(work.resources, r, '285:56').name,
+    name: itemAt(work.resources, r, '287:56').name,
   })
-  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '286:48').name })
+  if (task === 'Delete') return Forgets$({ kind: 'Forgets', host: h, name: itemAt(work.resources, r, '288:48').name })
   if (task === 'ClearHistory') return Forgets$({
     kind: 'Forgets',
     host: h,
-    name: itemAt(work.resources, r, '287:54').name,
+    name: itemAt(work.resources, r, '289:54').name,
   })
-  if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, 'monitor', action.key) })
+  if (task === 'Cancel') return Ends$({ kind: 'Ends', host: h, job: jobOf(work, r, taskMonitor, action.key) })
   return Runs$({ kind: 'Runs', host: h, job: jobOf(work, r, agentActionOf(task), action.key) })
 }
 
-/** The name of the agent's action for a task. (spec/cluster/steps.mu:296) */
+/** The name of the agent's action for a task. (spec/cluster/steps.mu:298) */
 export function agentActionOf(task: Task): string {
-  if (task === 'Start') return 'start'
-  if (task === 'Stop') return 'stop'
-  if (task === 'Promote') return 'promote'
-  if (task === 'Demote') return 'demote'
-  if (task === 'Notify') return 'notify'
-  if (task === 'MigrateTo') return 'migrate_to'
-  if (task === 'MigrateFrom') return 'migrate_from'
-  if (task === 'Reload') return 'reload-agent'
-  return 'monitor'
+  if (task === 'Start') return taskStart
+  if (task === 'Stop') return taskStop
+  if (task === 'Promote') return taskPromote
+  if (task === 'Demote') return taskDemote
+  if (task === 'Notify') return taskNotify
+  if (task === 'MigrateTo') return taskMigrateTo
+  if (task === 'MigrateFrom') return taskMigrateFrom
+  if (task === 'Reload') return taskReloadAgent
+  return taskMonitor
 }
 
-/** spec/cluster/steps.mu:311 */
+/** spec/cluster/steps.mu:313 */
 export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
-  const resource = itemAt(work.resources, r, '312:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '313:15')
+  const resource = itemAt(work.resources, r, '314:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '315:15')
   const asked = durationValue(operationOptions(work, r, task, key.interval), 'timeout', defaultOperationTimeout)
   return Job$({
     name: resource.name,
@@ -637,45 +643,45 @@ export function jobOf(work: Work_, r: number, task: string, key: Key): Job {
     task,
     interval: key.interval,
     timeout: asked > 0 ? asked : defaultOperationTimeout,
-    expected: task === 'monitor' ? expectedExitCode(resource, key.interval) : 0,
-    notifies: task === 'notify' ? key : null,
+    expected: task === taskMonitor ? expectedExitCode(resource, key.interval) : exitOk,
+    notifies: task === taskNotify ? key : null,
   })
 }
 
 /**
- * The expected exit code of a monitor, according to its role. A probe expects 7, not running.
- * (spec/cluster/steps.mu:330)
+ * The expected exit code of a monitor, according to its role. A probe expects a stopped resource.
+ * (spec/cluster/steps.mu:332)
  */
 export function expectedExitCode(resource: Resource, interval: number): number {
   if (interval === 0) {
-    return 7
+    return exitNotRunning
   }
   const role: number = given(
     first(
       new List<number>(
-        resource.operations.items.filter(o => o.name === 'monitor' && o.interval === interval).map(o => o.role),
+        resource.operations.items.filter(o => o.name === taskMonitor && o.interval === interval).map(o => o.role),
       ),
     ),
-    it => it !== null ? it : 0,
+    it => it !== null ? it : unknown_,
   )
-  return role === promoted ? 8 : role === stopped ? 7 : 0
+  return role === promoted ? exitPromoted : role === stopped ? exitNotRunning : exitOk
 }
 
 /**
  * Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
  * score applies to no other instance, so only a further transition can promote one that takes its place.
- * (spec/cluster/steps.mu:341)
+ * (spec/cluster/steps.mu:343)
  */
 export function stopsSurplusInstance(transition: Transition): boolean {
   const work = transition.work
   return transition.synapses.items.some(
-    s => itemAt(work.actions, s.action, '345:7').task === 'Stop' &&
+    s => itemAt(work.actions, s.action, '347:7').task === 'Stop' &&
       given(
-        itemAt(work.actions, s.action, '346:19').resource,
+        itemAt(work.actions, s.action, '348:19').resource,
         it =>
           it !== null
-            ? itemAt(work.resources, it, '347:22').removed &&
-                itemAt(work.resources, topOf(work, it), '347:52').promotable
+            ? itemAt(work.resources, it, '349:22').removed &&
+                itemAt(work.resources, topOf(work, it), '349:52').promotable
             : false,
       )
   )
@@ -684,35 +690,35 @@ export function stopsSurplusInstance(transition: Transition): boolean {
 /**
  * Whether an action probes a resource that has promotion scores. The scheduler ignores the score of a node until the resource has been
  * probed there, so a graph with that probe may start an instance that only a further transition promotes.
- * (spec/cluster/steps.mu:354)
+ * (spec/cluster/steps.mu:356)
  */
 export function revealsPromotionScore(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    return isProbe(job) && itemAt(cib.nodes, h, '355:60').promotions.items.some(score => score.name === job.name)
+    return isProbe(job) && itemAt(cib.nodes, h, '357:60').promotions.items.some(score => score.name === job.name)
   }
   return false
 }
 
 /**
  * Whether a further transition may promote an instance after this action. The graph that recovers a failed instance may not.
- * (spec/cluster/steps.mu:360)
+ * (spec/cluster/steps.mu:362)
  */
 export function mayEnablePromotion(command: Deed, cib: Cib): boolean {
   return revealsPromotionScore(command, cib) ||
-    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '363:50').promotions.items.some(
+    (command.kind === 'Runs' && itemAt(cib.nodes, command.host, '365:50').promotions.items.some(
       score => score.name === command.job.name
     )
       ? startsAfterFailure(command, cib)
       : false)
 }
 
-/** spec/cluster/steps.mu:368 */
+/** spec/cluster/steps.mu:370 */
 export function startsAfterFailure(command: Deed, cib: Cib): boolean {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    if (job.task === 'start') {
-      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '370:42')), job).items.some(
+    if (job.task === taskStart) {
+      return outcomesOf(nodeHistoryOf(itemAt(cib.nodes, h, '372:42')), job).items.some(
         o => isActionEntry(o) && showsFailure(o)
       )
     }
@@ -724,14 +730,14 @@ export function startsAfterFailure(command: Deed, cib: Cib): boolean {
 
 /**
  * Whether an action is of a promotable clone. Constraints can make its instances eligible without any promotion score.
- * (spec/cluster/steps.mu:375)
+ * (spec/cluster/steps.mu:377)
  */
 export function isOfPromotable(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
     return indices(work.resources).items.some(
-      r => itemAt(work.resources, r, '378:7').name === job.name &&
-        itemAt(work.resources, topOf(work, r), '378:46').promotable
+      r => itemAt(work.resources, r, '380:7').name === job.name &&
+        itemAt(work.resources, topOf(work, r), '380:46').promotable
     )
   }
   return false
@@ -740,12 +746,12 @@ export function isOfPromotable(command: Deed, work: Work_): boolean {
 /**
  * Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
  * then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
- * (spec/cluster/steps.mu:384)
+ * (spec/cluster/steps.mu:386)
  */
 export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   if (command.kind === 'Runs') {
     const { job } = command
-    if (job.task === 'start') {
+    if (job.task === taskStart) {
       return isFullyPromoted(work, job.name)
     }
   }
@@ -754,11 +760,11 @@ export function startsBesidePromoted(command: Deed, work: Work_): boolean {
   }
 }
 
-/** spec/cluster/steps.mu:389 */
+/** spec/cluster/steps.mu:391 */
 export function isFullyPromoted(work: Work_, name2: string): boolean {
   const chosen = setOf<number>(
     indices(work.resources).items.filter(
-      r => itemAt(work.resources, r, '393:11').name === name2 && itemAt(work.resources, r, '393:46').next === promoted
+      r => itemAt(work.resources, r, '395:11').name === name2 && itemAt(work.resources, r, '395:46').next === promoted
     ),
   )
   return chosen.items.some(r2 => size(chosen) >= promotedMax(work, topOf(work, r2)))

@@ -21,12 +21,25 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
-import { type Own, isAction, lastAction, mayRun, mayStillBePromoted, nodeHistoryOf } from '../cluster/outcomes.ts'
+import { isAction, lastAction, mayRun, mayStillBePromoted } from '../cluster/history-entries.ts'
+import { type Own, nodeHistoryOf } from '../cluster/outcomes.ts'
 import { isClean, isOnline, withNodeHistory } from '../cluster/peers.ts'
 import { lineage } from '../cluster/recovery.ts'
 import { type Step, inFlight, necessaryFor, probedResource, taskOf, withSuccessors } from '../cluster/steps.ts'
 import type { Cib, History, NodeEntry, Outcome, Ticket } from '../policy/cib.ts'
 import { oppositesIn, waitingIn } from '../policy/constraints/unowned.ts'
+import {
+  exitOk,
+  statusDone,
+  statusPending,
+  taskDemote,
+  taskMigrateTo,
+  taskMonitor,
+  taskNotify,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 import { type Work_, promoted, started } from '../policy/state.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
 
@@ -39,7 +52,7 @@ import { optionsOf } from '../policy/unpack/options.ts'
 const file = 'spec/cluster/ticket-loss.mu'
 const { int, itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/ticket-loss.mu:224 */
+/** spec/cluster/ticket-loss.mu:230 */
 export type RoleStep = Rec & {
   readonly host: number
   readonly name: string
@@ -61,7 +74,7 @@ export const RoleStepShape: RecordShape = {
 
 const RoleStep$ = maker<RoleStep>('host', 'name', 'number', 'task')
 
-/** The CIB's `rsc_ticket` constraints. (spec/cluster/ticket-loss.mu:15) */
+/** The CIB's `rsc_ticket` constraints. (spec/cluster/ticket-loss.mu:17) */
 export function dependencies(cib: Cib): List<Ticket> {
   let all: List<Ticket> = List.of<Ticket>()
   for (const constraint of cib.constraints.items) {
@@ -73,16 +86,16 @@ export function dependencies(cib: Cib): List<Ticket> {
   return all
 }
 
-/** The primitives to which a ticket constraint applies. (spec/cluster/ticket-loss.mu:24) */
+/** The primitives to which a ticket constraint applies. (spec/cluster/ticket-loss.mu:26) */
 export function dependents(cib: Cib, t: Ticket): SortedSet<string> {
   return setOf<string>(
     indices(cib.resources).items.filter(
-      e => itemAt(cib.resources, e, '28:11').sort === 'Primitive' && has(lineage(cib, e), t.resource)
-    ).map(e => itemAt(cib.resources, e, '26:5').name),
+      e => itemAt(cib.resources, e, '30:11').sort === 'Primitive' && has(lineage(cib, e), t.resource)
+    ).map(e => itemAt(cib.resources, e, '28:5').name),
   )
 }
 
-/** spec/cluster/ticket-loss.mu:31 */
+/** spec/cluster/ticket-loss.mu:33 */
 export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<string> {
   let names: SortedSet<string> = emptySet<string>()
   for (const t of tickets.items) {
@@ -91,7 +104,7 @@ export function dependentsOfAll(cib: Cib, tickets: List<Ticket>): SortedSet<stri
   return names
 }
 
-/** The primitives that depend on a ticket that is not granted. (spec/cluster/ticket-loss.mu:37) */
+/** The primitives that depend on a ticket that is not granted. (spec/cluster/ticket-loss.mu:39) */
 export function withoutTicket(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
     cib,
@@ -101,7 +114,7 @@ export function withoutTicket(cib: Cib): SortedSet<string> {
 
 /**
  * The resources that have lost a ticket with `loss-policy=fence`. The fencing of their nodes cannot wait for a probe.
- * (spec/cluster/ticket-loss.mu:41)
+ * (spec/cluster/ticket-loss.mu:43)
  */
 export function underDeadman(cib: Cib): SortedSet<string> {
   return dependentsOfAll(
@@ -110,7 +123,7 @@ export function underDeadman(cib: Cib): SortedSet<string> {
   )
 }
 
-/** Whether a resource may be active although its ticket is not granted. (spec/cluster/ticket-loss.mu:45) */
+/** Whether a resource may be active although its ticket is not granted. (spec/cluster/ticket-loss.mu:47) */
 export function mayRunWithoutTicket(cib: Cib): boolean {
   const names = withoutTicket(cib)
   return size(names) !== 0 && cib.nodes.items.some(node => mayHave(node, names))
@@ -118,7 +131,7 @@ export function mayRunWithoutTicket(cib: Cib): boolean {
 
 /**
  * Whether one of these resources may be active on a node. An unclean absent node may run any resource, and a member may run any that
- * has not been probed there. (spec/cluster/ticket-loss.mu:52)
+ * has not been probed there. (spec/cluster/ticket-loss.mu:54)
  */
 export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
   const histories = new List<History>(nodeHistoryOf(node).histories.items.filter(h => has(names, h.name)))
@@ -134,7 +147,7 @@ export function mayHave(node: NodeEntry, names: SortedSet<string>): boolean {
 
 /**
  * Treats each pending action as completed, with its resource in the higher of the roles before and after it. The scheduler then plans
- * the stops that will be needed. (spec/cluster/ticket-loss.mu:63)
+ * the stops that will be needed. (spec/cluster/ticket-loss.mu:65)
  */
 export function assumingActive(cib: Cib): Cib {
   return alter(cib, {
@@ -156,7 +169,7 @@ export function assumingActive(cib: Cib): Cib {
 /**
  * Records instances as promoted if their demotion has failed and their promoted role has lost a ticket with `loss-policy=fence`, so
  * that their nodes are fenced. The scheduler, like Pacemaker's, takes such an instance for unpromoted, and would wait for its stop.
- * (spec/cluster/ticket-loss.mu:78)
+ * (spec/cluster/ticket-loss.mu:80)
  */
 export function assumingPromoted(cib: Cib): Cib {
   const lost = new List<Ticket>(
@@ -170,9 +183,9 @@ export function assumingPromoted(cib: Cib): Cib {
   const names = dependentsOfAll(cib, lost)
   let nodes: List<NodeEntry> = cib.nodes
   for (const n of indices(nodes).items) {
-    let own: Own = nodeHistoryOf(itemAt(nodes, n, '88:29'))
-    for (const i2 of indices(own.histories).items.filter(i => has(names, itemAt(own.histories, i, '89:55').name))) {
-      const entries = itemAt(own.histories, i2, '90:21').outcomes
+    let own: Own = nodeHistoryOf(itemAt(nodes, n, '90:29'))
+    for (const i2 of indices(own.histories).items.filter(i => has(names, itemAt(own.histories, i, '91:55').name))) {
+      const entries = itemAt(own.histories, i2, '92:21').outcomes
       const demotion = lastAction(entries)
       matched: {
         if (demotion !== null) {
@@ -181,13 +194,13 @@ export function assumingPromoted(cib: Cib): Cib {
               histories: replaceAt(
                 own.histories,
                 i2,
-                alter(itemAt(own.histories, i2, '92:9'), {
-                  outcomes: List.of<Outcome>(alter(demotion, { task: 'promote', status: 0, code: 0 })),
+                alter(itemAt(own.histories, i2, '94:9'), {
+                  outcomes: List.of<Outcome>(alter(demotion, { task: taskPromote, status: statusDone, code: exitOk })),
                 }),
-                '92:9',
+                '94:9',
               ),
             })
-            nodes = replaceAt(nodes, n, withNodeHistory(itemAt(nodes, n, '93:37'), own), '93:9')
+            nodes = replaceAt(nodes, n, withNodeHistory(itemAt(nodes, n, '95:37'), own), '95:9')
             break matched
           }
         }
@@ -200,13 +213,17 @@ export function assumingPromoted(cib: Cib): Cib {
   return alter(cib, { nodes })
 }
 
-/** spec/cluster/ticket-loss.mu:100 */
+/** spec/cluster/ticket-loss.mu:102 */
 export function atWorst(outcomes: List<Outcome>): List<Outcome> {
   return new List<Outcome>(
-    outcomes.items.filter(o => o.status !== -1 || o.task !== 'monitor' && isAction(o.task)).map(
-      o => o.status !== -1
+    outcomes.items.filter(o => o.status !== statusPending || o.task !== taskMonitor && isAction(o.task)).map(
+      o => o.status !== statusPending
         ? o
-        : alter(o, { task: among<string>(o.task, 'promote', 'demote') ? 'promote' : 'start', status: 0, code: 0 })
+        : alter(o, {
+            task: among<string>(o.task, taskPromote, taskDemote) ? taskPromote : taskStart,
+            status: statusDone,
+            code: exitOk,
+          })
     ),
   )
 }
@@ -214,7 +231,7 @@ export function atWorst(outcomes: List<Outcome>): List<Outcome> {
 /**
  * The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
  * Notifications in flight from the `earlier` graph are kept under negative ids, because no history records them.
- * (spec/cluster/ticket-loss.mu:110)
+ * (spec/cluster/ticket-loss.mu:116)
  */
 export function urgentSteps(
   steps: SortedMap<number, Step>,
@@ -231,16 +248,16 @@ export function urgentSteps(
       ([id2, s2]) => id2
     ),
   )
-  const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === 'notify'))
+  const flying = new List<Step>(inFlight(earlier).items.filter(s3 => taskOf(s3) === taskNotify))
   return merge(
     necessaryFor(dropKeys(steps, held), wanted),
-    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '115:49'), itemAt(flying, i, '115:57')] as const)),
+    mapOf<number, Step>(indices(flying).items.map(i => [int(-1 - i, '121:49'), itemAt(flying, i, '121:57')] as const)),
   )
 }
 
 /**
  * The steps that need no fencing of an absent node, which a starting cluster still waits for.
- * (spec/cluster/ticket-loss.mu:119)
+ * (spec/cluster/ticket-loss.mu:125)
  */
 export function withoutStartupFencing(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   return dropKeys(
@@ -254,39 +271,39 @@ export function withoutStartupFencing(steps: SortedMap<number, Step>, cib: Cib):
 
 /**
  * Lets the fencing of members go ahead without that of absent nodes, after which the scheduler may have ordered it.
- * (spec/cluster/ticket-loss.mu:122)
+ * (spec/cluster/ticket-loss.mu:128)
  */
 export function fencingMembersFirst(steps: SortedMap<number, Step>, cib: Cib): SortedMap<number, Step> {
   const absent = setOf<number>(pairs(steps).filter(([id, s]) => fencesAbsentNode(s, cib)).map(([id, s]) => id))
   return mapValues(steps, s2 => s2.deed.kind === 'Fences' ? alter(s2, { after: without(s2.after, absent) }) : s2)
 }
 
-/** spec/cluster/ticket-loss.mu:126 */
+/** spec/cluster/ticket-loss.mu:132 */
 export function fencesAbsentNode(step: Step, cib: Cib): boolean {
   const it = step.deed
   if (it.kind === 'Fences') {
     const { host: h } = it
-    return !isOnline(itemAt(cib.nodes, h, '127:35'))
+    return !isOnline(itemAt(cib.nodes, h, '133:35'))
   }
   return false
 }
 
 /**
  * Whether a step fences a node, or stops or demotes one of the resources that have lost their ticket (`names`).
- * (spec/cluster/ticket-loss.mu:132)
+ * (spec/cluster/ticket-loss.mu:138)
  */
 export function isUrgent(step: Step, names: SortedSet<string>): boolean {
   const other = step.deed
   if (other.kind === 'Runs') {
     const { job } = other
-    return among<string>(job.task, 'stop', 'demote') && has(names, job.name)
+    return among<string>(job.task, taskStop, taskDemote) && has(names, job.name)
   }
   return other.kind === 'Fences'
 }
 
 /**
  * Whether a step is left to a later transition. `names` lists the resources that have lost their ticket.
- * (spec/cluster/ticket-loss.mu:138)
+ * (spec/cluster/ticket-loss.mu:144)
  */
 export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolean {
   const it = step.deed
@@ -294,17 +311,17 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
     const { host, job } = it
     if (probedResource(step) !== null) {
       return !has(names, job.name) ||
-        nodeHistoryOf(itemAt(cib.nodes, host, '141:36')).histories.items.some(
+        nodeHistoryOf(itemAt(cib.nodes, host, '147:36')).histories.items.some(
           h => h.name === job.name && h.number === job.number
         )
     }
   }
   if (it.kind === 'Runs') {
     const { host: host2, job: job2 } = it
-    return !among<string>(job2.task, 'stop', 'demote', 'notify') ||
-      nodeHistoryOf(itemAt(cib.nodes, host2, '144:36')).histories.items.some(
+    return !among<string>(job2.task, taskStop, taskDemote, taskNotify) ||
+      nodeHistoryOf(itemAt(cib.nodes, host2, '150:36')).histories.items.some(
         h2 => h2.name === job2.name &&
-          h2.outcomes.items.some(o => o.status === -1 && among<string>(o.task, 'stop', 'demote'))
+          h2.outcomes.items.some(o => o.status === statusPending && among<string>(o.task, taskStop, taskDemote))
       )
   }
   if (it.kind === 'Releases') {
@@ -317,7 +334,7 @@ export function mustWait(step: Step, cib: Cib, names: SortedSet<string>): boolea
 
 /**
  * Whether another site may take over the ticket. That needs quorum, no unclean node, no outstanding end of a role, and no dependent
- * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:152)
+ * resource that is active or unprobed. (spec/cluster/ticket-loss.mu:158)
  */
 export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: string): boolean {
   return work.cib.quorate &&
@@ -328,7 +345,7 @@ export function isVacated(work: Work_, steps: SortedMap<number, Step>, ticket: s
 
 /**
  * Whether the resources of a ticket constraint have been probed, and none is failed while active or has the constrained role.
- * (spec/cluster/ticket-loss.mu:159)
+ * (spec/cluster/ticket-loss.mu:165)
  */
 export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): boolean {
   const names = dependents(work.cib, t)
@@ -340,7 +357,7 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
       s => given(
         s.deed,
         it =>
-          it.kind === 'Runs' ? has(names, it.job.name) && it.job.task === 'monitor' && it.job.interval === 0 : false,
+          it.kind === 'Runs' ? has(names, it.job.name) && it.job.task === taskMonitor && it.job.interval === 0 : false,
       )
     )
 }
@@ -351,18 +368,18 @@ export function isIdle(work: Work_, steps: SortedMap<number, Step>, t: Ticket): 
  *
  * In a `gated` ring, a migration waits for those probes too, and for the opposite's stops. So does any activation whose opposite is a
  * promoted role. The scheduler sees no conflict with an unpromoted instance, but its pending stop hides its role from `cluster/gate`.
- * (spec/cluster/ticket-loss.mu:176)
+ * (spec/cluster/ticket-loss.mu:182)
  */
 export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib, gated: boolean): SortedMap<number, Step> {
   let steps: SortedMap<number, Step> = given2
-  const tasks = gated ? setOf<string>(['start', 'promote', 'migrate_to']) : setOf<string>(['start', 'promote'])
+  const tasks = gated ? setOf<string>([taskStart, taskPromote, taskMigrateTo]) : setOf<string>([taskStart, taskPromote])
   for (const o of oppositesIn(cib).items) {
     const others = dependents(cib, o.other)
     const probes = setOf<number>(
       pairs(given2).filter(([id, s]) => has(others, probedResource(s) ?? '')).map(([id, s]) => id),
     )
     const stops = setOf<number>(
-      pairs(given2).filter(([id2, s2]) => gated && taskOf(s2) === 'stop' && has(others, roleStepOf(s2).name)).map(
+      pairs(given2).filter(([id2, s2]) => gated && taskOf(s2) === taskStop && has(others, roleStepOf(s2).name)).map(
         ([id2, s2]) => id2
       ),
     )
@@ -373,15 +390,15 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib, gated:
         if (it.kind === 'Runs') {
           const { job } = it
           if (has(waiters, job.name) && has(tasks, job.task)) {
-            const isConstrained = o.waiter.role !== promoted || job.task === 'promote'
-            const awaitsStops = isConstrained && (o.other.role === promoted || job.task === 'migrate_to')
+            const isConstrained = o.waiter.role !== promoted || job.task === taskPromote
+            const awaitsStops = isConstrained && (o.other.role === promoted || job.task === taskMigrateTo)
             const earlier = awaitsStops ? union(probes, stops) : probes
             steps = put(
               steps,
               id3,
-              alter(valueAt(steps, id3, '189:9'), {
+              alter(valueAt(steps, id3, '195:9'), {
                 after: union(
-                  valueAt(steps, id3, '189:28').after,
+                  valueAt(steps, id3, '195:28').after,
                   without(earlier, withSuccessors(steps, setOf<number>([id3]))),
                 ),
               }),
@@ -400,13 +417,13 @@ export function afterOpposites(given2: SortedMap<number, Step>, cib: Cib, gated:
 
 /**
  * Removes the starts and promotions of resources whose opposite may be active. The scheduler holds back only an inactive resource, and
- * would recover one whose probe has failed. (spec/cluster/ticket-loss.mu:198)
+ * would recover one whose probe has failed. (spec/cluster/ticket-loss.mu:204)
  */
 export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: Work_): SortedMap<number, Step> {
   let held: SortedSet<number> = emptySet<number>()
   for (const t of waitingIn(work).items) {
     const names = dependents(work.cib, t)
-    const task: string = t.role === promoted ? 'promote' : 'start'
+    const task: string = t.role === promoted ? taskPromote : taskStart
     held = union(
       held,
       setOf<number>(
@@ -419,13 +436,13 @@ export function withoutWaitingStarts(steps: SortedMap<number, Step>, work: Work_
 
 /**
  * Whether these steps may stop a resource for which one with the opposite constraint is waiting. Only a further transition can start
- * that one. (spec/cluster/ticket-loss.mu:210)
+ * that one. (spec/cluster/ticket-loss.mu:216)
  */
 export function handsOver(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 && endsAnyRole(steps)
 }
 
-/** The same for the fencing of a node, which implies the stops there. (spec/cluster/ticket-loss.mu:213) */
+/** The same for the fencing of a node, which implies the stops there. (spec/cluster/ticket-loss.mu:219) */
 export function handsOverByFencing(work: Work_, steps: SortedMap<number, Step>): boolean {
   return size(waitingIn(work)) !== 0 &&
     steps.values.some(s => s.deed.kind === 'Fences' && !given(s.deed, it => it.kind === 'Fences' && it.action === 'on'))
@@ -435,17 +452,17 @@ export function handsOverByFencing(work: Work_, steps: SortedMap<number, Step>):
  * Whether a resource is stopped or demoted, and does not regain that role on the same node. A restart must not count: the scheduler
  * can plan the same one in every transition, as Pacemaker's does behind a clone with an instance that cannot start. Waiting for a graph
  * without it would then restart that resource for ever. `RevokeBesideRestart` (cluster/models/settling) checks that.
- * (spec/cluster/ticket-loss.mu:219)
+ * (spec/cluster/ticket-loss.mu:225)
  */
 export function endsAnyRole(steps: SortedMap<number, Step>): boolean {
   const operations = setOf<RoleStep>(steps.values.map(s => roleStepOf(s)))
-  const reverse2 = mapOf<string, string>([['stop', 'start'], ['demote', 'promote']])
+  const reverse2 = mapOf<string, string>([[taskStop, taskStart], [taskDemote, taskPromote]])
   return operations.items.some(
-    o => has(keysOf(reverse2), o.task) && !has(operations, alter(o, { task: valueAt(reverse2, o.task, '222:77') }))
+    o => has(keysOf(reverse2), o.task) && !has(operations, alter(o, { task: valueAt(reverse2, o.task, '228:77') }))
   )
 }
 
-/** spec/cluster/ticket-loss.mu:225 */
+/** spec/cluster/ticket-loss.mu:231 */
 export function roleStepOf(step: Step): RoleStep {
   const it = step.deed
   if (it.kind === 'Runs') {

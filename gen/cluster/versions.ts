@@ -273,7 +273,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '51b0aae1e581a9426ed97cb03fbc5cd618d2c9c2be73d0e2a10d72b332e9a55b',
+  hash: '3a439e488bcd8b08e233a1ec82f9a5df2b61932c3afdd4899e66d3cb6ab04c7c',
   config: settings.fields,
   phases: [],
   state: rules.state,

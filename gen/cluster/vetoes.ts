@@ -4,6 +4,7 @@ import { first, get, has, indices, keysOf } from '../../src/core/ops.ts'
 import { partialOps } from '../../src/core/partial.ts'
 import { List, type SortedMap } from '../../src/core/value.ts'
 import type { ResourceEntry } from '../policy/cib.ts'
+import { taskPromote, taskStart } from '../policy/ocf.ts'
 
 /**
  * Operations that a node refuses to run, and reports as "not configured".
@@ -16,20 +17,20 @@ import type { ResourceEntry } from '../policy/cib.ts'
 const file = 'spec/cluster/vetoes.mu'
 const { itemAt, nested, unmatched } = partialOps(file)
 
-/** The veto on the named resource, or else on its nearest ancestor that has one. (spec/cluster/vetoes.mu:10) */
+/** The veto on the named resource, or else on its nearest ancestor that has one. (spec/cluster/vetoes.mu:11) */
 export function vetoOn(
   name2: string,
   resources: List<ResourceEntry>,
   vetoes: SortedMap<string, string>,
 ): string | null {
   return inheritedVeto(
-    first(new List<number>(indices(resources).items.filter(i => itemAt(resources, i, '11:60').name === name2))),
+    first(new List<number>(indices(resources).items.filter(i => itemAt(resources, i, '12:60').name === name2))),
     resources,
     vetoes,
   )
 }
 
-/** spec/cluster/vetoes.mu:13 */
+/** spec/cluster/vetoes.mu:14 */
 export function inheritedVeto(
   at2: number | null,
   resources: List<ResourceEntry>,
@@ -38,30 +39,30 @@ export function inheritedVeto(
   return nested(
     () => {
       if (at2 !== null) {
-        if (has(keysOf(vetoes), itemAt(resources, at2, '14:17').name)) {
-          return get(vetoes, itemAt(resources, at2, '14:66').name)
+        if (has(keysOf(vetoes), itemAt(resources, at2, '15:17').name)) {
+          return get(vetoes, itemAt(resources, at2, '15:66').name)
         }
       }
       if (at2 !== null) {
-        return inheritedVeto(itemAt(resources, at2, '15:28').parent, resources, vetoes)
+        return inheritedVeto(itemAt(resources, at2, '16:28').parent, resources, vetoes)
       }
       if (at2 === null) {
         return null
       }
-      return unmatched('13:94')
+      return unmatched('14:94')
     },
-    '13:1',
+    '14:1',
   )
 }
 
-/** spec/cluster/vetoes.mu:19 */
+/** spec/cluster/vetoes.mu:20 */
 export function isSubjectToVeto(task: string): boolean {
-  return task === 'start' || task === 'promote'
+  return task === taskStart || task === taskPromote
 }
 
 /**
  * A satellite receives the veto and the parameters with each operation. Without the parameters it can run no task at all.
- * (spec/cluster/vetoes.mu:22)
+ * (spec/cluster/vetoes.mu:23)
  */
 export function satelliteRefusal(task: string, hasParameters: boolean, veto: string | null): string | null {
   return !hasParameters ? 'its parameters did not arrive' : isSubjectToVeto(task) ? veto : null

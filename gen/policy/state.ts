@@ -29,17 +29,17 @@ const { itemAt, max, nested, round } = partialOps(file)
 
 /**
  * The values of no-quorum-policy: ignore, freeze, stop (`StopResources`), demote and fence.
- * (spec/policy/state.mu:20)
+ * (spec/policy/state.mu:21)
  */
 export type Policy = 'Ignore' | 'Freeze' | 'Halt' | 'DemoteAll' | 'FenceAll'
 
 /**
  * The values of placement-strategy: default (`ByScore`), utilization (`ByUtilization`), balanced and minimal.
- * (spec/policy/state.mu:23)
+ * (spec/policy/state.mu:24)
  */
 export type Placement = 'ByScore' | 'ByRoom' | 'Balanced' | 'Minimal'
 
-/** The cluster options; unpack/options.mu maps each to its name in the CIB. (spec/policy/state.mu:26) */
+/** The cluster options; unpack/options.mu maps each to its name in the CIB. (spec/policy/state.mu:27) */
 export type Options = Rec & {
   readonly quorate: boolean
   readonly policy: Policy
@@ -64,11 +64,11 @@ export type Options = Rec & {
 
 /**
  * The kind of a node: a cluster node (`ClusterMember`), a remote node, or a guest node, which includes bundle nodes.
- * (spec/policy/state.mu:55)
+ * (spec/policy/state.mu:56)
  */
 export type Reach = 'Member' | 'Remote' | 'Guest'
 
-/** A node and its state. (spec/policy/state.mu:62) */
+/** A node and its state. (spec/policy/state.mu:63) */
 export type Host = Rec & {
   readonly name: string
   readonly reach: Reach
@@ -94,12 +94,12 @@ export type Host = Rec & {
   readonly free: SortedMap<string, number>
 }
 
-/** The values of resource-discovery. (spec/policy/state.mu:101) */
+/** The values of resource-discovery. (spec/policy/state.mu:102) */
 export type Discovery = 'Always' | 'Never' | 'Exclusive'
 
 /**
  * A primitive, group, clone or bundle. Each instance of a clone is a resource of its own, with an instance `number`.
- * (spec/policy/state.mu:104)
+ * (spec/policy/state.mu:105)
  */
 export type Resource = Rec & {
   readonly name: string
@@ -163,7 +163,7 @@ export type Resource = Rec & {
 
 /**
  * One replica of a bundle: its container, IP address, connection resource, the instance inside it, and its bundle node.
- * (spec/policy/state.mu:193)
+ * (spec/policy/state.mu:194)
  */
 export type Replica = Rec & {
   readonly container: number
@@ -173,18 +173,18 @@ export type Replica = Rec & {
   readonly host: number | null
 }
 
-/** spec/policy/state.mu:195 */
+/** spec/policy/state.mu:196 */
 export type Migration = Rec & { readonly source: number; readonly target: number }
 
 /**
  * The `requires` meta-attribute: the precondition for starting or promoting a resource.
- * (spec/policy/state.mu:197)
+ * (spec/policy/state.mu:198)
  */
 export type Need = 'Nothing' | 'Quorum' | 'Fencing'
 
 /**
  * The operation of an action. `Running`, `Stopped`, `Promoted`, `Demoted` and `Notified` are pseudo-actions that mark
- * completion. (spec/policy/state.mu:201)
+ * completion. (spec/policy/state.mu:202)
  */
 export type Task =
   | 'Monitor'
@@ -216,7 +216,7 @@ export type Task =
  * An operation key, which identifies an action of a resource or node. For a notification, `notifiedTask` is the notified task and
  * `qualifier` is pre, post, confirmed-pre or confirmed-post. `qualifier` also holds the constraint or set ID for
  * `CloneMinRunnable` and `OneOfSet`, off or reboot for the fencing of a guest node, and `on` for unfencing.
- * (spec/policy/state.mu:234)
+ * (spec/policy/state.mu:235)
  */
 export type Key = Rec & {
   readonly task: Task
@@ -225,12 +225,12 @@ export type Key = Rec & {
   readonly moment: string
 }
 
-/** Identifies an action that belongs to no resource, such as fencing or a shutdown. (spec/policy/state.mu:237) */
+/** Identifies an action that belongs to no resource, such as fencing or a shutdown. (spec/policy/state.mu:238) */
 export type Event = Rec & { readonly host: number | null; readonly key: Key }
 
 /**
  * An action that may become part of the graph. It is required unless `optional` is set. `task` is that of `key`, or else `Cancel`.
- * (spec/policy/state.mu:240)
+ * (spec/policy/state.mu:241)
  */
 export type Action = Rec & {
   readonly resource: number | null
@@ -255,7 +255,7 @@ export type Action = Rec & {
 /**
  * A flag of an ordering relation between the actions `first` and `next` (Pacemaker's "first" and "then"). graph/ordering-flags.mu
  * and graph/propagation.mu apply the flags, and graph/synapses.mu reads them to choose inputs.
- * (spec/policy/state.mu:269)
+ * (spec/policy/state.mu:270)
  */
 export type Bond =
   | 'After'
@@ -282,13 +282,13 @@ export type Bond =
 
 /**
  * An ordering relation between two actions, with its flags. A relation without flags is disabled.
- * (spec/policy/state.mu:314)
+ * (spec/policy/state.mu:315)
  */
 export type Tie = Rec & { readonly first: number; readonly next: number; readonly bonds: SortedSet<Bond> }
 
 /**
  * One end of an ordering: a particular action (`OneAction`), or all actions of a resource that have a key (`ByKey`).
- * (spec/policy/state.mu:317)
+ * (spec/policy/state.mu:318)
  */
 export type End =
   | Rec & { readonly kind: 'Done'; readonly action: number }
@@ -296,11 +296,11 @@ export type End =
 
 /**
  * An ordering that graph/relations.mu expands into `ActionRelation`s once all actions exist.
- * (spec/policy/state.mu:319)
+ * (spec/policy/state.mu:320)
  */
 export type Ordering = Rec & { readonly first: End; readonly next: End; readonly bonds: SortedSet<Bond> }
 
-/** A location constraint, evaluated to a score for each node that it matches. (spec/policy/state.mu:322) */
+/** A location constraint, evaluated to a score for each node that it matches. (spec/policy/state.mu:323) */
 export type Spot = Rec & {
   readonly name: string
   readonly resource: number
@@ -312,7 +312,7 @@ export type Spot = Rec & {
 /**
  * A colocation of `dependent` with `primary`, on nodes with the same value of `attribute`. `explicit` is false for the implicit
  * colocations between group members. With `influence`, the dependent's preferences count even if the primary is already active.
- * (spec/policy/state.mu:326)
+ * (spec/policy/state.mu:327)
  */
 export type Pull = Rec & {
   readonly name: string
@@ -329,14 +329,14 @@ export type Pull = Rec & {
 /**
  * The scores of a resource at the time of an assignment, as `crm_simulate --show-scores` prints them.
  * `variant` is that of the resource being assigned, which may be an ancestor of `resource`.
- * (spec/policy/state.mu:340)
+ * (spec/policy/state.mu:341)
  */
 export type Shown = Rec & { readonly sort: Sort; readonly resource: number; readonly scores: List<number | null> }
 
-/** The node and the final promotion score of a clone instance, for the same output. (spec/policy/state.mu:342) */
+/** The node and the final promotion score of a clone instance, for the same output. (spec/policy/state.mu:343) */
 export type Chosen = Rec & { readonly resource: number; readonly host: number | null; readonly score: number }
 
-/** One contribution to a resource's score on a node, with its explanation. (spec/policy/state.mu:345) */
+/** One contribution to a resource's score on a node, with its explanation. (spec/policy/state.mu:346) */
 export type Reason = Rec & {
   readonly resource: number
   readonly host: number
@@ -344,7 +344,7 @@ export type Reason = Rec & {
   readonly because: string
 }
 
-/** A logged change of a resource's scores: on one node, or on all nodes at once. (spec/policy/state.mu:348) */
+/** A logged change of a resource's scores: on one node, or on all nodes at once. (spec/policy/state.mu:349) */
 export type Shift =
   | Rec & { readonly kind: 'OnOne'; readonly reason: Reason }
   | Rec & {
@@ -357,7 +357,7 @@ export type Shift =
 
 /**
  * The state that passes through all stages. Variables of this type are called `work`, after Pacemaker's term "working set".
- * (spec/policy/state.mu:353)
+ * (spec/policy/state.mu:354)
  */
 export type Work_ = Rec & {
   readonly cib: Cib
@@ -829,49 +829,51 @@ export const unpromoted: number = 3
 
 export const promoted: number = 4
 
+export const promotableRoles: List<number> = List.of<number>(unpromoted, promoted)
+
 export const noIndices: List<number> = List.of<number>()
 
 /**
  * Whether a node is a full cluster node, in the corosync membership. A satellite, which is Muster's remote node without a
  * connection resource (see unpack/nodes.mu), is a `ClusterMember` that is not in it.
- * (spec/policy/state.mu:59)
+ * (spec/policy/state.mu:60)
  */
 export function isClusterNode(node: Host): boolean {
   return node.reach === 'Member' && !has(node.attributes, '#satellite')
 }
 
-/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:392) */
+/** All resources with this ID: several if it is cloned. (spec/policy/state.mu:393) */
 export function allNamed(work: Work_, name2: string): List<number> {
   const e = get(work.entries, name2)
-  if (e !== null) return itemAt(work.namesakes, e, '393:14')
+  if (e !== null) return itemAt(work.namesakes, e, '394:14')
   return List.of<number>()
 }
 
 /**
  * The outermost ancestor of a resource, or the resource itself. The search stops below a bundle.
- * (spec/policy/state.mu:398)
+ * (spec/policy/state.mu:399)
  */
 export function topOf(work: Work_, r: number): number {
   let at2: number = r
-  for (let turn = 0; itemAt(work.resources, at2, '400:9').parent !==
-    itemAt(work.resources, at2, '400:38').bundle; turn++) {
-    round(turn, 10, '400:3')
-    at2 = itemAt(work.resources, at2, '401:11').parent ?? at2
+  for (let turn = 0; itemAt(work.resources, at2, '401:9').parent !==
+    itemAt(work.resources, at2, '401:38').bundle; turn++) {
+    round(turn, 10, '401:3')
+    at2 = itemAt(work.resources, at2, '402:11').parent ?? at2
   }
   return at2
 }
 
-/** Whether a node can run resources. (spec/policy/state.mu:407) */
+/** Whether a node can run resources. (spec/policy/state.mu:408) */
 export function available(h: Host): boolean {
   return h.online && !h.shutdown && !h.unclean && !h.standby && !h.maintenance
 }
 
 /**
  * The node on which a resource counts as active: the source of a partial migration, or else its first active node. Unless the
- * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:412)
+ * resource requires fencing, a clean online node is preferred. (spec/policy/state.mu:413)
  */
 export function activeNodeOf(work: Work_, r: number): number | null {
-  const resource = itemAt(work.resources, r, '413:18')
+  const resource = itemAt(work.resources, r, '414:18')
   const m = resource.migration
   if (m !== null) {
     if (includes(resource.active, m.source)) {
@@ -885,7 +887,7 @@ export function activeNodeOf(work: Work_, r: number): number | null {
     const h = first(
       new List<number>(
         resource.active.items.filter(
-          h2 => itemAt(work.hosts, h2, '418:58').online && !itemAt(work.hosts, h2, '418:87').unclean
+          h2 => itemAt(work.hosts, h2, '419:58').online && !itemAt(work.hosts, h2, '419:87').unclean
         ),
       ),
     )
@@ -896,46 +898,46 @@ export function activeNodeOf(work: Work_, r: number): number | null {
 
 /**
  * The current role of a primitive, or the highest role among the members of a group or clone.
- * (spec/policy/state.mu:426)
+ * (spec/policy/state.mu:427)
  */
 export function roleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '427:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '428:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '428:11').members) === 0
-            ? itemAt(work.resources, r, '428:48').role
+        : size(itemAt(work.resources, r, '429:11').members) === 0
+            ? itemAt(work.resources, r, '429:48').role
             : max(
-                new List<number>(itemAt(work.resources, r, '429:38').members.items.map(m => roleOf(work, m))),
-                '429:8',
+                new List<number>(itemAt(work.resources, r, '430:38').members.items.map(m => roleOf(work, m))),
+                '430:8',
               )
     },
-    '426:1',
+    '427:1',
   )
 }
 
-/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:432) */
+/** Like `roleOf`, for the role after the transition. (spec/policy/state.mu:433) */
 export function nextRoleOf(work: Work_, r: number): number {
   return nested(
     () => {
-      return itemAt(work.resources, r, '433:6').sort === 'Bundle'
+      return itemAt(work.resources, r, '434:6').sort === 'Bundle'
         ? unknown_
-        : size(itemAt(work.resources, r, '434:11').members) === 0
-            ? itemAt(work.resources, r, '434:48').next
+        : size(itemAt(work.resources, r, '435:11').members) === 0
+            ? itemAt(work.resources, r, '435:48').next
             : max(
-                new List<number>(itemAt(work.resources, r, '435:42').members.items.map(m => nextRoleOf(work, m))),
-                '435:8',
+                new List<number>(itemAt(work.resources, r, '436:42').members.items.map(m => nextRoleOf(work, m))),
+                '436:8',
               )
     },
-    '432:1',
+    '433:1',
   )
 }
 
-/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:438) */
+/** The nodes to which the primitives of a resource are assigned. (spec/policy/state.mu:439) */
 export function assignedNodesOf(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '439:18')
+      const resource = itemAt(work.resources, r, '440:18')
       if (size(resource.members) === 0) {
         const h = resource.place
         if (h !== null) return List.of<number>(h)
@@ -951,15 +953,15 @@ export function assignedNodesOf(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '438:1',
+    '439:1',
   )
 }
 
-/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:456) */
+/** The assigned node of a resource, or None unless there is exactly one. (spec/policy/state.mu:457) */
 export function assignedNodeOf(work: Work_, r: number): number | null {
-  if (size(itemAt(work.resources, r, '457:6').members) === 0) {
-    return itemAt(work.resources, r, '457:47').place
+  if (size(itemAt(work.resources, r, '458:6').members) === 0) {
+    return itemAt(work.resources, r, '458:47').place
   }
   const all = assignedNodesOf(work, r)
-  return size(all) === 1 ? itemAt(all, 0, '459:38') : null
+  return size(all) === 1 ? itemAt(all, 0, '460:38') : null
 }

@@ -3,12 +3,14 @@
 import { concat, emptyMap, emptySet, size } from '../../src/core/ops.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, maker, same } from '../../src/core/value.ts'
-import { type Ending, isProbe, outcomesOf, runs, sorted } from '../cluster/outcomes.ts'
+import { runs } from '../cluster/history-entries.ts'
+import { type Ending, isProbe, outcomesOf, sorted } from '../cluster/outcomes.ts'
 import { idleInput, planTransition } from '../cluster/planner.ts'
 import { type Replan, replansAtResult, replansAtStep } from '../cluster/planner/replanning.ts'
 import type { Deed, Step } from '../cluster/steps.ts'
 import { protocolVersion } from '../cluster/versions.ts'
 import type { Promotion } from '../policy/cib.ts'
+import { exitOk, statusDone } from '../policy/ocf.ts'
 import type { Fencer } from '../survival/fencer.ts'
 import {
   type Plan,
@@ -26,7 +28,7 @@ import type { Defect, Situation } from '../survival/situation.ts'
 
 /**
  * `continues`: the controller plans again by itself. Otherwise the scheduler may still have actions, which wait for the next event.
- * (spec/survival/dry-run.mu:13)
+ * (spec/survival/dry-run.mu:14)
  */
 export type PredictedTransition = Rec & { readonly plan: Plan; readonly result: Round; readonly continues: boolean }
 
@@ -44,7 +46,7 @@ export const PredictedTransitionShape: RecordShape = {
 const PredictedTransition$ = maker<PredictedTransition>('plan', 'result', 'continues')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
-/** spec/survival/dry-run.mu:15 */
+/** spec/survival/dry-run.mu:16 */
 export function predictTransition(before2: Situation, fencer: Fencer): PredictedTransition {
   const planned = planTransition(idleInput(before2.cib))
   const plan = planWith(planned.steps, planned.transition.work)
@@ -52,7 +54,7 @@ export function predictTransition(before2: Situation, fencer: Fencer): Predicted
   return PredictedTransition$({ plan, result, continues: plansAgain(planned.replans, before2, result) })
 }
 
-/** spec/survival/dry-run.mu:22 */
+/** spec/survival/dry-run.mu:23 */
 export function plansAgain(replans: List<Replan>, before2: Situation, result: Round): boolean {
   return size(replans) !== 0 ||
     causesEvent(before2, result) ||
@@ -61,7 +63,7 @@ export function plansAgain(replans: List<Replan>, before2: Situation, result: Ro
 
 /**
  * Whether something has failed, an agent has changed a promotion score, or a node has left.
- * (spec/survival/dry-run.mu:28)
+ * (spec/survival/dry-run.mu:29)
  */
 export function causesEvent(before2: Situation, result: Round): boolean {
   return size(result.failed) !== 0 ||
@@ -78,15 +80,15 @@ export function causesEvent(before2: Situation, result: Round): boolean {
 
 /**
  * Asks the planner about a successful action, given the states before and after its transition.
- * (spec/survival/dry-run.mu:36)
+ * (spec/survival/dry-run.mu:37)
  */
 export function replansOf(action: Deed, before2: Situation, after: Situation): List<Replan> {
   if (action.kind === 'Runs') {
     const { host: h, job } = action
     const history = sorted(historyAt(before2, h))
     const ending = Ending$({
-      status: 0,
-      code: isProbe(job) && runs(outcomesOf(history, job)) ? 0 : job.expected,
+      status: statusDone,
+      code: isProbe(job) && runs(outcomesOf(history, job)) ? exitOk : job.expected,
       at: 0,
       reason: '',
     })

@@ -24,19 +24,29 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, same, setOf } from '../../src/core/value.ts'
+import { mayRun, runs, showsFailure } from '../cluster/history-entries.ts'
 import {
   type Ending,
   type Job,
   type Own,
   emptyHistory,
-  mayRun,
   nodeHistoryOf,
-  runs,
-  showsFailure,
   withFailuresCleared,
 } from '../cluster/outcomes.ts'
 import { asFenced, asLost, asOnline } from '../cluster/peers.ts'
 import type { Cib, Failures, History, NodeEntry, Outcome, Promotion } from '../policy/cib.ts'
+import {
+  exitError,
+  exitFailedPromoted,
+  exitNotRunning,
+  exitOk,
+  exitPromoted,
+  statusDone,
+  statusPending,
+  taskMonitor,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
 import { optionsOf } from '../policy/unpack/options.ts'
@@ -67,7 +77,7 @@ import type { Service, Survey } from '../survival/survey.ts'
 const file = 'spec/survival/faults.mu'
 const { itemAt, replaceAt } = partialOps(file)
 
-/** spec/survival/faults.mu:19 */
+/** spec/survival/faults.mu:21 */
 export type Event =
   | Rec & { readonly kind: 'NodeLost'; readonly host: number }
   | Rec & { readonly kind: 'Standby'; readonly host: number }
@@ -88,7 +98,7 @@ export type Event =
 
 /**
  * The inputs that are constant during a search. `attributes` has the transient attributes that agents set on each node once it is up.
- * (spec/survival/faults.mu:41)
+ * (spec/survival/faults.mu:43)
  */
 export type Site_ = Rec & { readonly fencer: Fencer; readonly attributes: List<List<Block>> }
 
@@ -174,7 +184,7 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 
 /**
  * The faults that can occur in this state, limited to the given nodes, resources and fence devices.
- * (spec/survival/faults.mu:44)
+ * (spec/survival/faults.mu:46)
  */
 export function faultsAt(
   cluster: Situation,
@@ -224,7 +234,7 @@ export function faultsAt(
 
 /**
  * The ways in which a resource can fail on a node. Fence devices, connections and resources in containers never fail to stop.
- * (spec/survival/faults.mu:61)
+ * (spec/survival/faults.mu:63)
  */
 export function failuresOf(name2: string, h: number, service: Service): List<Event> {
   const threshold = service.threshold
@@ -238,7 +248,7 @@ export function failuresOf(name2: string, h: number, service: Service): List<Eve
     : append(all, CannotStop$({ kind: 'CannotStop', name: name2, host: h }))
 }
 
-/** The repairs that can occur in this state. (spec/survival/faults.mu:70) */
+/** The repairs that can occur in this state. (spec/survival/faults.mu:72) */
 export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   let all: List<Event> = new List<Event>(cluster.away.items.map(h => NodeBack$({ kind: 'NodeBack', host: h })))
   all = concat(
@@ -252,7 +262,7 @@ export function repairsAt(cluster: Situation, survey: Survey): List<Event> {
   return size(expiringResources(cluster, survey)) === 0 ? all : append(all, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** spec/survival/faults.mu:78 */
+/** spec/survival/faults.mu:80 */
 export function isRepair(event: Event): boolean {
   return event.kind === 'NodeBack' ||
     event.kind === 'StandbyOver' ||
@@ -262,7 +272,7 @@ export function isRepair(event: Event): boolean {
     same(event, FailuresExpire$({ kind: 'FailuresExpire' }))
 }
 
-/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:87) */
+/** The state directly after an event, before the cluster reacts. (spec/survival/faults.mu:89) */
 export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, event: Event): Situation {
   if (event.kind === 'NodeLost') {
     const { host: h } = event
@@ -310,11 +320,11 @@ export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, eve
   }
   if (event.kind === 'CannotStart') {
     const { name: name4, host: h9 } = event
-    return failMonitor(withDefect(cluster, name4, setOf<number>([h9]), 'start'), name4, h9)
+    return failMonitor(withDefect(cluster, name4, setOf<number>([h9]), taskStart), name4, h9)
   }
   if (event.kind === 'CannotStop') {
     const { name: name5, host: h10 } = event
-    return failMonitor(withDefect(cluster, name5, setOf<number>([h10]), 'stop'), name5, h10)
+    return failMonitor(withDefect(cluster, name5, setOf<number>([h10]), taskStop), name5, h10)
   }
   if (event.kind === 'FailuresExpire') return cleanUpResources(cluster, expiringResources(cluster, survey))
   if (event.kind === 'QuorumLost') return updateQuorumAndDc(alter(cluster, { outvoted: true }))
@@ -337,7 +347,7 @@ export function applyEvent(cluster: Situation, survey: Survey, setup: Site_, eve
   return alter(cluster, { silent: union(cluster.silent, setOf<string>([d])) })
 }
 
-/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:117) */
+/** The cluster as its CIB records it, with all pending operations completed. (spec/survival/faults.mu:119) */
 export function asRecorded(cib: Cib): Situation {
   return alter(stateWithoutFaults(
     alter(cib, { nodes: new List<NodeEntry>(cib.nodes.items.map(n => withPendingCompleted(n))) }),
@@ -350,32 +360,32 @@ export function asRecorded(cib: Cib): Situation {
 
 /**
  * Whether the resource has an infinite fail count on every member. Such a fence device is assumed to be unresponsive.
- * (spec/survival/faults.mu:125)
+ * (spec/survival/faults.mu:127)
  */
 export function failedEverywhere(cib: Cib, name2: string): boolean {
   return size(members(cib)) !== 0 &&
     members(cib).items.every(
-      h => itemAt(cib.nodes, h, '127:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
+      h => itemAt(cib.nodes, h, '129:47').failures.items.some(f => f.name === name2 && f.count >= infinity)
     )
 }
 
 /**
  * Brings all nodes up, grants all tickets and records past quorum (`panics`, no-quorum-panic). Failures, standby and maintenance remain.
- * (spec/survival/faults.mu:130)
+ * (spec/survival/faults.mu:132)
  */
 export function bringAllUp(cluster: Situation, setup: Site_): Situation {
   let cluster2: Situation = cluster
   const satellites = setOf<number>(
-    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '131:78'))),
+    indices(cluster2.cib.nodes).items.filter(h => isSatellite(itemAt(cluster2.cib.nodes, h, '133:78'))),
   )
   for (const h2 of union(ringNodes(cluster2.cib), satellites).items) {
-    if (!isUp(itemAt(cluster2.cib.nodes, h2, '133:17'))) {
+    if (!isUp(itemAt(cluster2.cib.nodes, h2, '135:17'))) {
       cluster2 = rejoinNode(cluster2, setup, h2)
     }
   }
   for (const h3 of union(ringNodes(cluster2.cib), satellites).items) {
     const transient = withoutAttributes(
-      concat(itemAt(cluster2.cib.nodes, h3, '136:39').transient, itemAt(setup.attributes, h3, '136:72')),
+      concat(itemAt(cluster2.cib.nodes, h3, '138:39').transient, itemAt(setup.attributes, h3, '138:72')),
       setOf<string>(['shutdown', 'terminate']),
     )
     cluster2 = alter(cluster2, {
@@ -383,8 +393,8 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
         nodes: replaceAt(
           cluster2.cib.nodes,
           h3,
-          asOnline(itemAt(cluster2.cib.nodes, h3, '137:38'), alter(historyAt(cluster2, h3), { transient })),
-          '137:5',
+          asOnline(itemAt(cluster2.cib.nodes, h3, '139:38'), alter(historyAt(cluster2, h3), { transient })),
+          '139:5',
         ),
       }),
     })
@@ -401,23 +411,23 @@ export function bringAllUp(cluster: Situation, setup: Site_): Situation {
 
 /**
  * Replaces the promotion scores of a resource with those that its agent is known to set on each node.
- * (spec/survival/faults.mu:145)
+ * (spec/survival/faults.mu:147)
  */
 export function withPromotionScores(cluster: Situation, name2: string, scores: SortedMap<number, number>): Situation {
   let cluster2: Situation = cluster
   for (const [h, score] of pairs(scores)) {
     const others = new List<Promotion>(
-      itemAt(cluster2.cib.nodes, h, '147:30').promotions.items.filter(p => p.name !== name2),
+      itemAt(cluster2.cib.nodes, h, '149:30').promotions.items.filter(p => p.name !== name2),
     )
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
         nodes: replaceAt(
           cluster2.cib.nodes,
           h,
-          alter(itemAt(cluster2.cib.nodes, h, '148:5'), {
+          alter(itemAt(cluster2.cib.nodes, h, '150:5'), {
             promotions: append(others, Promotion$({ name: name2, number: null, score })),
           }),
-          '148:5',
+          '150:5',
         ),
       }),
     })
@@ -428,7 +438,7 @@ export function withPromotionScores(cluster: Situation, name2: string, scores: S
 /**
  * The same state under another configuration, which may have fewer resources. If that configuration has no fence device left,
  * `have-watchdog` is set so that the scheduler still manages resources. `Fencer` alone decides whether fencing succeeds.
- * (spec/survival/faults.mu:154)
+ * (spec/survival/faults.mu:156)
  */
 export function withConfiguration(cluster: Situation, other: Cib): Situation {
   const removed = without(
@@ -453,7 +463,7 @@ export function withConfiguration(cluster: Situation, other: Cib): Situation {
 
 /**
  * Removes the failures, promotion scores and history of these resources from a node.
- * (spec/survival/faults.mu:170)
+ * (spec/survival/faults.mu:172)
  */
 export function withoutResources(node: NodeEntry, names: SortedSet<string>): NodeEntry {
   return alter(node, {
@@ -471,7 +481,7 @@ export function withoutResources(node: NodeEntry, names: SortedSet<string>): Nod
 
 /**
  * The tickets that constraints name. An `Unowned` constraint requires that the site does not own its ticket.
- * (spec/survival/faults.mu:181)
+ * (spec/survival/faults.mu:183)
  */
 export function ticketsOf(cib: Cib): SortedSet<string> {
   let all: SortedSet<string> = emptySet<string>()
@@ -491,7 +501,7 @@ export function ticketsOf(cib: Cib): SortedSet<string> {
 
 /**
  * Completes a node's pending operations successfully, and resets all call ids. Recorded ids cannot be compared with those of the
- * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:195)
+ * operations that the search adds, and the order of the history is sufficient. (spec/survival/faults.mu:197)
  */
 export function withPendingCompleted(node: NodeEntry): NodeEntry {
   const p = node.peer
@@ -507,14 +517,16 @@ export function withPendingCompleted(node: NodeEntry): NodeEntry {
   return node
 }
 
-/** spec/survival/faults.mu:204 */
+/** spec/survival/faults.mu:206 */
 export function asCompleted(o: Outcome): Outcome {
-  return o.status === -1 ? alter(o, { status: 0, code: Math.max(o.expected, 0), call: 0 }) : alter(o, { call: 0 })
+  return o.status === statusPending
+    ? alter(o, { status: statusDone, code: Math.max(o.expected, exitOk), call: 0 })
+    : alter(o, { call: 0 })
 }
 
 /**
  * The cluster as the partition `side` sees it, once it has lost all other members.
- * (spec/survival/faults.mu:210)
+ * (spec/survival/faults.mu:213)
  */
 export function partitionOf(given2: Situation, side: SortedSet<number>): Situation {
   const others = without(members(given2.cib), side)
@@ -522,14 +534,14 @@ export function partitionOf(given2: Situation, side: SortedSet<number>): Situati
   for (const h of others.items) {
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
-        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '213:52')), '213:21'),
+        nodes: replaceAt(cluster.cib.nodes, h, asLost(itemAt(cluster.cib.nodes, h, '216:52')), '216:21'),
       }),
     })
   }
   return updateQuorumAndDc(cluster)
 }
 
-/** The cluster as the node `h` sees it, once it is cut off from the others. (spec/survival/faults.mu:218) */
+/** The cluster as the node `h` sees it, once it is cut off from the others. (spec/survival/faults.mu:221) */
 export function isolatedView(cluster: Situation, h: number): Situation {
   const voting = cluster.voting
   if (voting !== null) return partitionOf(alter(cluster, { voting: cutOff(voting) }), setOf<number>([h]))
@@ -538,14 +550,14 @@ export function isolatedView(cluster: Situation, h: number): Situation {
 
 /**
  * Fails the connection to a node outside the ring. A guest node returns with its container, whereas a remote node stays lost.
- * (spec/survival/faults.mu:224)
+ * (spec/survival/faults.mu:227)
  */
 export function disconnectNode(cluster: Situation, survey: Survey, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '225:14')
+  const node = itemAt(cluster2.cib.nodes, h, '228:14')
   if (isSatellite(node)) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '228:5') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asLost(node), '231:5') }),
     })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     return cluster2
@@ -557,7 +569,7 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
   }
   if (!optionsOf(cluster2.cib).fencing) {
     cluster2 = alter(cluster2, {
-      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '235:43') }),
+      cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, asFenced(node), '238:43') }),
     })
   }
   cluster2 = kindOf(node) === 'remote'
@@ -565,7 +577,7 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
         alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) }),
         node.name,
         ringNodes(cluster2.cib),
-        'start',
+        taskStart,
       )
     : cluster2
   return cluster2
@@ -573,11 +585,11 @@ export function disconnectNode(cluster: Situation, survey: Survey, h: number): S
 
 /**
  * Brings a node back with an empty history. For a remote node, the operator is assumed to clean up its connection resource too.
- * (spec/survival/faults.mu:243)
+ * (spec/survival/faults.mu:251)
  */
 export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '244:14')
+  const node = itemAt(cluster2.cib.nodes, h, '252:14')
   cluster2 = alter(cluster2, { away: without(cluster2.away, setOf<number>([h])) })
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h && d.name !== node.name) })
   cluster2 = alter(cluster2, {
@@ -589,12 +601,12 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
           alter(node, { promotions: List.of<Promotion>() }),
           alter(emptyHistory, {
             transient: withoutAttributes(
-              itemAt(setup.attributes, h, '250:36'),
+              itemAt(setup.attributes, h, '258:36'),
               setOf<string>(['shutdown', 'terminate', 'standby', '#node-unfenced']),
             ),
           }),
         ),
-        '247:3',
+        '255:3',
       ),
     }),
   })
@@ -606,7 +618,7 @@ export function rejoinNode(cluster: Situation, setup: Site_, h: number): Situati
   return cluster2
 }
 
-/** spec/survival/faults.mu:260 */
+/** spec/survival/faults.mu:268 */
 export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet: boolean): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -614,15 +626,15 @@ export function setNodeFlag(cluster: Situation, h: number, name2: string, isSet:
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        withNodeFlag(itemAt(cluster2.cib.nodes, h, '261:40'), name2, isSet),
-        '261:3',
+        withNodeFlag(itemAt(cluster2.cib.nodes, h, '269:40'), name2, isSet),
+        '269:3',
       ),
     }),
   })
   return cluster2
 }
 
-/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:267) */
+/** Makes an operation of a resource fail on these nodes from now on. (spec/survival/faults.mu:275) */
 export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<number>, task: string): Situation {
   return alter(cluster, {
     defects: union(cluster.defects, setOf<Defect>(hosts.items.map(h => Defect$({ name: name2, host: h, task })))),
@@ -631,7 +643,7 @@ export function withDefect(cluster: Situation, name2: string, hosts: SortedSet<n
 
 /**
  * The recurring monitor that would detect a failure of the resource. A broken remote connection is detected even without one.
- * (spec/survival/faults.mu:271)
+ * (spec/survival/faults.mu:279)
  */
 export function monitorOf(cluster: Situation, name2: string, h: number): Job | null {
   const history = first(
@@ -639,7 +651,9 @@ export function monitorOf(cluster: Situation, name2: string, h: number): Job | n
   )
   if (history !== null) {
     const o = last(
-      new List<Outcome>(history.outcomes.items.filter(o2 => o2.interval > 0 && !o2.latest && o2.expected !== 7)),
+      new List<Outcome>(
+        history.outcomes.items.filter(o2 => o2.interval > 0 && !o2.latest && o2.expected !== exitNotRunning),
+      ),
     )
     if (o !== null) return monitorOperation(history, o.interval, Math.max(0, o.expected))
     return history.type === 'remote' ? monitorOperation(history, 30000, 0) : null
@@ -647,7 +661,7 @@ export function monitorOf(cluster: Situation, name2: string, h: number): Job | n
   return null
 }
 
-/** spec/survival/faults.mu:285 */
+/** spec/survival/faults.mu:293 */
 export function monitorOperation(of2: History, interval: number, expected: number): Job {
   return Job$({
     name: of2.name,
@@ -655,7 +669,7 @@ export function monitorOperation(of2: History, interval: number, expected: numbe
     class: of2.class,
     provider: of2.provider,
     type: of2.type,
-    task: 'monitor',
+    task: taskMonitor,
     interval,
     timeout: 0,
     expected,
@@ -665,7 +679,7 @@ export function monitorOperation(of2: History, interval: number, expected: numbe
 
 /**
  * Records a failed monitor, with OCF_ERR_GENERIC (1), or OCF_FAILED_PROMOTED (9) for a promoted instance.
- * (spec/survival/faults.mu:300)
+ * (spec/survival/faults.mu:308)
  */
 export function failMonitor(cluster: Situation, name2: string, h: number): Situation {
   const job = monitorOf(cluster, name2, h)
@@ -675,7 +689,12 @@ export function failMonitor(cluster: Situation, name2: string, h: number): Situa
     withOperation(
       historyAt(cluster, h),
       job,
-      Ending$({ status: 0, code: job.expected === 8 ? 9 : 1, at: cluster.cib.now, reason: '' }),
+      Ending$({
+        status: statusDone,
+        code: job.expected === exitPromoted ? exitFailedPromoted : exitError,
+        at: cluster.cib.now,
+        reason: '',
+      }),
       false,
     ),
   )
@@ -684,13 +703,13 @@ export function failMonitor(cluster: Situation, name2: string, h: number): Situa
 
 /**
  * The resources that have failures and a failure-timeout. A failed stop does not expire.
- * (spec/survival/faults.mu:316)
+ * (spec/survival/faults.mu:328)
  */
 export function expiringResources(cluster: Situation, survey: Survey): SortedSet<string> {
   return setOf<string>(
     pairs(survey.services).filter(
       ([name2, s]) => s.expires &&
-        !cluster.defects.items.some(d => d.name === name2 && d.task === 'stop') &&
+        !cluster.defects.items.some(d => d.name === name2 && d.task === taskStop) &&
         cluster.cib.nodes.items.some(n => isUp(n) && n.failures.items.some(f => f.name === name2))
     ).map(([name2, s]) => name2),
   )
@@ -698,14 +717,14 @@ export function expiringResources(cluster: Situation, survey: Survey): SortedSet
 
 /**
  * Clears the failures of these resources on all nodes, as `crm_resource --cleanup` does.
- * (spec/survival/faults.mu:326)
+ * (spec/survival/faults.mu:338)
  */
 export function cleanUpResources(cluster: Situation, names: SortedSet<string>): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
     for (const name2 of intersect(
       names,
-      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '331:32')).failures.items.map(f => f.name)),
+      setOf<string>(nodeHistoryOf(itemAt(cluster2.cib.nodes, h, '343:32')).failures.items.map(f => f.name)),
     ).items) {
       cluster2 = storeHistory(cluster2, h, asProbedAgain(withFailuresCleared(historyAt(cluster2, h), name2), name2))
     }
@@ -715,7 +734,7 @@ export function cleanUpResources(cluster: Situation, names: SortedSet<string>): 
 
 /**
  * The probe after a cleanup replaces a failed last action. It is assumed to find the resource running if it may be.
- * (spec/survival/faults.mu:339)
+ * (spec/survival/faults.mu:351)
  */
 export function asProbedAgain(own: Own, name2: string): Own {
   return alter(own, {
@@ -729,9 +748,14 @@ export function asProbedAgain(own: Own, name2: string): Own {
   })
 }
 
-/** spec/survival/faults.mu:346 */
+/** spec/survival/faults.mu:358 */
 export function asProbe(o: Outcome, active: boolean): Outcome {
   return o.interval === 0 && showsFailure(o)
-    ? alter(o, { task: 'monitor', status: 0, code: active ? 0 : 7, expected: 7 })
+    ? alter(o, {
+        task: taskMonitor,
+        status: statusDone,
+        code: active ? exitOk : exitNotRunning,
+        expected: exitNotRunning,
+      })
     : o
 }

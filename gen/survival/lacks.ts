@@ -26,6 +26,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, same, setOf } fr
 import { reasonsOf } from '../policy/assign/node-scores.ts'
 import type { Cib, Order } from '../policy/cib.ts'
 import { excludedIn, subjectsOf } from '../policy/constraints/unowned.ts'
+import { taskPromote, taskStart } from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
 import {
   type Reason,
@@ -52,11 +53,11 @@ const { itemAt, nested, round, sum, valueAt } = partialOps(file)
 
 /**
  * The goal that a primitive runs on some node. With `needsPromotion`, it must run in the role Promoted.
- * (spec/survival/lacks.mu:14)
+ * (spec/survival/lacks.mu:15)
  */
 export type Goal = Rec & { readonly name: string; readonly leads: boolean }
 
-/** The reason why a resource cannot run, or be promoted, on one node. (spec/survival/lacks.mu:17) */
+/** The reason why a resource cannot run, or be promoted, on one node. (spec/survival/lacks.mu:18) */
 export type Obstacle =
   | Rec & { readonly kind: 'Threshold'; readonly name: string }
   | Rec & { readonly kind: 'Banned'; readonly constraint: string }
@@ -68,10 +69,10 @@ export type Obstacle =
   | Rec & { readonly kind: 'Scored'; readonly because: string }
   | Rec & { readonly kind: 'Unexplained' }
 
-/** spec/survival/lacks.mu:35 */
+/** spec/survival/lacks.mu:36 */
 export type Bar = Rec & { readonly host: number; readonly obstacle: Obstacle }
 
-/** The reason why a goal is not met. (spec/survival/lacks.mu:38) */
+/** The reason why a goal is not met. (spec/survival/lacks.mu:39) */
 export type Cause =
   | Rec & { readonly kind: 'Disabled' }
   | Rec & { readonly kind: 'Unmanaged' }
@@ -83,7 +84,7 @@ export type Cause =
 
 /**
  * A goal that is not met. The goals in `dependents` are unmet only because this one is.
- * (spec/survival/lacks.mu:51)
+ * (spec/survival/lacks.mu:52)
  */
 export type Lack = Rec & { readonly goal: Goal; readonly cause: Cause; readonly followers: List<Goal> }
 
@@ -164,7 +165,7 @@ const Goal$ = maker<Goal>('name', 'leads')
 
 /**
  * Groups the unmet goals by their root causes. `missing` maps each unmet goal to an instance of its primitive.
- * (spec/survival/lacks.mu:54)
+ * (spec/survival/lacks.mu:55)
  */
 export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<Lack> {
   const causes = mapValues(missing, (r, g) => causeOf(work, g, r))
@@ -173,21 +174,21 @@ export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<L
     (r2, g2) => new List<Goal>(
       prerequisitesOf(work, g2, r2).items.filter(
         n => has(keysOf(missing), n) &&
-          (!isSufficientCause(valueAt(causes, g2, '62:36')) ||
-            same(valueAt(causes, n, '62:50'), valueAt(causes, g2, '62:63')) &&
-              !same(valueAt(causes, g2, '62:77'), Disabled$({ kind: 'Disabled' })))
+          (!isSufficientCause(valueAt(causes, g2, '63:36')) ||
+            same(valueAt(causes, n, '63:50'), valueAt(causes, g2, '63:63')) &&
+              !same(valueAt(causes, g2, '63:77'), Disabled$({ kind: 'Disabled' })))
       ),
     ),
   )
   const roots = mapValues(missing, (_, g3) => rootOf(awaited, g3))
   return new List<Lack>(
-    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '70:11'), g4)), ([g4, r3]) => [r3]).map(
+    sortBy(pairs(missing).filter(([g4, r3]) => same(valueAt(roots, g4, '71:11'), g4)), ([g4, r3]) => [r3]).map(
       ([g4, r3]) => Lack$({
         goal: g4,
-        cause: valueAt(causes, g4, '68:28'),
+        cause: valueAt(causes, g4, '69:28'),
         followers: new List<Goal>(
           sortBy(
-            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '68:91'), g4)),
+            pairs(missing).filter(([f, i]) => !same(f, g4) && same(valueAt(roots, f, '69:91'), g4)),
             ([f, i]) => [i],
           ).map(([f, i]) => f),
         ),
@@ -198,7 +199,7 @@ export function outagesOf(work: Work_, missing: SortedMap<Goal, number>): List<L
 
 /**
  * Whether this cause would keep the goal unmet even if all its prerequisites were met.
- * (spec/survival/lacks.mu:76)
+ * (spec/survival/lacks.mu:77)
  */
 export function isSufficientCause(cause: Cause): boolean {
   if (cause.kind === 'Barred') {
@@ -215,24 +216,24 @@ export function isSufficientCause(cause: Cause): boolean {
 
 /**
  * Follows each goal's first awaited prerequisite until a goal awaits none. For a cycle, it returns the cycle's least goal.
- * (spec/survival/lacks.mu:87)
+ * (spec/survival/lacks.mu:88)
  */
 export function rootOf(awaited: SortedMap<Goal, List<Goal>>, goal: Goal): Goal {
   let path: List<Goal> = List.of<Goal>()
   let current: Goal = goal
-  for (let turn = 0; size(valueAt(awaited, current, '90:9')) !== 0 && !has(toSet(path), current); turn++) {
-    round(turn, 100000, '90:3')
+  for (let turn = 0; size(valueAt(awaited, current, '91:9')) !== 0 && !has(toSet(path), current); turn++) {
+    round(turn, 100000, '91:3')
     path = append(path, current)
-    current = itemAt(valueAt(awaited, current, '92:16'), 0, '92:16')
+    current = itemAt(valueAt(awaited, current, '93:16'), 0, '93:16')
   }
-  return size(valueAt(awaited, current, '94:13')) === 0
+  return size(valueAt(awaited, current, '95:13')) === 0
     ? current
     : first(without(toSet(path), toSet(before(path, current)))) ?? current
 }
 
-/** spec/survival/lacks.mu:97 */
+/** spec/survival/lacks.mu:98 */
 export function causeOf(work: Work_, goal: Goal, r: number): Cause {
-  const resource = itemAt(work.resources, r, '98:18')
+  const resource = itemAt(work.resources, r, '99:18')
   if (isDisabled(work, goal, r)) {
     return Disabled$({ kind: 'Disabled' })
   }
@@ -249,7 +250,7 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
     ),
   )
   if (size(tickets) !== 0) {
-    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '109:48') })
+    return Ticketless$({ kind: 'Ticketless', ticket: itemAt(tickets, 0, '110:48') })
   }
   const owned = new List<string>(
     excludedIn(work.cib).items.filter(t2 => subjectsOf(work, t2).items.some(s => has(ancestry, s))).map(
@@ -257,86 +258,86 @@ export function causeOf(work: Work_, goal: Goal, r: number): Cause {
     ),
   )
   if (size(owned) !== 0) {
-    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '111:47') })
+    return TicketOwned$({ kind: 'TicketOwned', ticket: itemAt(owned, 0, '112:47') })
   }
-  if (ancestry.items.some(i => !itemAt(work.resources, i, '112:32').managed)) {
+  if (ancestry.items.some(i => !itemAt(work.resources, i, '113:32').managed)) {
     return Unmanaged$({ kind: 'Unmanaged' })
   }
   return Barred$({ kind: 'Barred', bars: goal.leads ? obstaclesToPromotion(work, r) : obstaclesToStart(work, r) })
 }
 
-/** spec/survival/lacks.mu:118 */
+/** spec/survival/lacks.mu:119 */
 export function isDisabled(work: Work_, goal: Goal, r: number): boolean {
   const top = topOf(work, r)
   if (goal.leads) {
-    return itemAt(work.resources, r, '121:12').target === unpromoted || promotedMax(work, top) === 0
+    return itemAt(work.resources, r, '122:12').target === unpromoted || promotedMax(work, top) === 0
   }
   return work.options.stopAll ||
-    itemAt(work.resources, r, '125:10').target === stopped ||
-    itemAt(work.resources, top, '126:10').sort === 'Clone' && cloneMax(work, top) === 0
+    itemAt(work.resources, r, '126:10').target === stopped ||
+    itemAt(work.resources, top, '127:10').sort === 'Clone' && cloneMax(work, top) === 0
 }
 
-/** A resource and its ancestors, such as its group and its clone. (spec/survival/lacks.mu:130) */
+/** A resource and its ancestors, such as its group and its clone. (spec/survival/lacks.mu:131) */
 export function selfAndAncestors(work: Work_, r: number): SortedSet<number> {
   return nested(
     () => {
-      const p = itemAt(work.resources, r, '130:69').parent
+      const p = itemAt(work.resources, r, '131:69').parent
       if (p !== null) return union(setOf<number>([r]), selfAndAncestors(work, p))
       return setOf<number>([r])
     },
-    '130:1',
+    '131:1',
   )
 }
 
 /**
  * The obstacle to starting the resource on each available node that could run it. Fence devices and remote connections run only on
  * cluster nodes. A bundle's primitive runs only on that bundle's nodes, and no other resource runs there.
- * (spec/survival/lacks.mu:139)
+ * (spec/survival/lacks.mu:140)
  */
 export function obstaclesToStart(work: Work_, r: number): List<Bar> {
-  const resource = itemAt(work.resources, r, '140:18')
+  const resource = itemAt(work.resources, r, '141:18')
   const inside = resource.bundle !== null && topOf(work, r) !== r
   const reasons = concat(reasonsOf(work, r), reasonsOf(work, topOf(work, r)))
   const ringOnly = resource.device || resource.connects !== null
   return new List<Bar>(
     indices(work.hosts).items.filter(
-      h => available(itemAt(work.hosts, h, '147:21')) &&
-        (!ringOnly || itemAt(work.hosts, h, '148:28').reach === 'Member') &&
-        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '149:72').closed)
+      h => available(itemAt(work.hosts, h, '148:21')) &&
+        (!ringOnly || itemAt(work.hosts, h, '149:28').reach === 'Member') &&
+        (inside ? bundleOf(work, h) === resource.bundle : !itemAt(work.hosts, h, '150:72').closed)
     ).map(h => Bar$({ host: h, obstacle: obstacleOn(work, r, h, reasons) })),
   )
 }
 
-/** spec/survival/lacks.mu:153 */
+/** spec/survival/lacks.mu:154 */
 export function bundleOf(work: Work_, h: number): number | null {
-  const c = itemAt(work.hosts, h, '153:57').connection
-  if (c !== null) return itemAt(work.resources, c, '154:14').bundle
+  const c = itemAt(work.hosts, h, '154:57').connection
+  if (c !== null) return itemAt(work.resources, c, '155:14').bundle
   return null
 }
 
-/** spec/survival/lacks.mu:158 */
+/** spec/survival/lacks.mu:159 */
 export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reason>): Obstacle {
   const ancestry = selfAndAncestors(work, r)
   const locations = new List<Spot>(
     sortBy(
       work.locations.items.filter(
-        l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '163:61') !== null
+        l => has(ancestry, l.resource) && l.role !== promoted && itemAt(l.scores, h, '164:61') !== null
       ),
-      l => [itemAt(l.scores, h, '164:8') ?? 0],
+      l => [itemAt(l.scores, h, '165:8') ?? 0],
     ),
   )
   if (size(locations) !== 0 &&
-    (itemAt(itemAt(locations, 0, '166:27').scores, h, '166:27') === negate(infinity) ||
-      sum(locations.items.map(l2 => itemAt(l2.scores, h, '166:77') ?? 0), '166:72') < 0)) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '167:31').name })
+    (itemAt(itemAt(locations, 0, '167:27').scores, h, '167:27') === negate(infinity) ||
+      sum(locations.items.map(l2 => itemAt(l2.scores, h, '167:77') ?? 0), '167:72') < 0)) {
+    return Banned$({ kind: 'Banned', constraint: itemAt(locations, 0, '168:31').name })
   }
   if (reachedThreshold(work, r, h)) {
-    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '169:60').name })
+    return Threshold$({ kind: 'Threshold', name: itemAt(work.resources, r, '170:60').name })
   }
   if (size(locations) === 0 &&
     !work.options.symmetric &&
-    !itemAt(work.hosts, h, '172:13').closed &&
-    itemAt(work.resources, r, '173:9').container === null) {
+    !itemAt(work.hosts, h, '173:13').closed &&
+    itemAt(work.resources, r, '174:9').container === null) {
     return Unlisted$({ kind: 'Unlisted' })
   }
   const against = new List<string>(
@@ -345,8 +346,8 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
     ),
   )
   const orders = ordersBefore(work, r)
-  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '178:41').place !== null) {
-    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '179:37').name })
+  if (size(against) === 0 && size(orders) !== 0 && itemAt(work.resources, r, '179:41').place !== null) {
+    return Behind$({ kind: 'Behind', constraint: itemAt(orders, 0, '180:37').name })
   }
   if (size(against) === 0 && isStoppedOnFailure(work, r)) {
     return GivenUp$({ kind: 'GivenUp' })
@@ -363,40 +364,40 @@ export function obstacleOn(work: Work_, r: number, h: number, reasons: List<Reas
   return Unexplained$({ kind: 'Unexplained' })
 }
 
-/** spec/survival/lacks.mu:195 */
+/** spec/survival/lacks.mu:196 */
 export function isStoppedOnFailure(work: Work_, r: number): boolean {
   return indices(work.hosts).items.some(
     h => historyOn(work, r, h).items.some(o => o.latest && onFailOf(work, r, o.task, o.interval) === 'stop')
   )
 }
 
-/** The obstacle to promotion on each available node that runs an instance. (spec/survival/lacks.mu:200) */
+/** The obstacle to promotion on each available node that runs an instance. (spec/survival/lacks.mu:201) */
 export function obstaclesToPromotion(work: Work_, r: number): List<Bar> {
   const all = new List<Resource>(
-    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '201:57').entry && size(i.active) !== 0),
+    work.resources.items.filter(i => i.entry === itemAt(work.resources, r, '202:57').entry && size(i.active) !== 0),
   )
   return new List<Bar>(
-    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '204:16'))).items.filter(
-      h => available(itemAt(work.hosts, h, '205:21'))
+    setOf<number>(all.items.map(i2 => itemAt(i2.active, 0, '205:16'))).items.filter(
+      h => available(itemAt(work.hosts, h, '206:21'))
     ).map(h => Bar$({ host: h, obstacle: promotionObstacleOn(work, r, h) })),
   )
 }
 
-/** spec/survival/lacks.mu:209 */
+/** spec/survival/lacks.mu:210 */
 export function promotionObstacleOn(work: Work_, r: number, h: number): Obstacle {
   const ancestry = selfAndAncestors(work, r)
-  if (!itemAt(work.cib.nodes, h, '211:14').promotions.items.some(
-    p => p.name === itemAt(work.resources, r, '211:54').name && p.score >= 0
+  if (!itemAt(work.cib.nodes, h, '212:14').promotions.items.some(
+    p => p.name === itemAt(work.resources, r, '212:54').name && p.score >= 0
   )) {
     return Unwilling$({ kind: 'Unwilling' })
   }
   const bans = new List<string>(
     work.locations.items.filter(
-      l => has(ancestry, l.resource) && l.role === promoted && (itemAt(l.scores, h, '217:61') ?? 0) < 0
+      l => has(ancestry, l.resource) && l.role === promoted && (itemAt(l.scores, h, '218:61') ?? 0) < 0
     ).map(l => l.name),
   )
   if (size(bans) !== 0) {
-    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '219:45') })
+    return Banned$({ kind: 'Banned', constraint: itemAt(bans, 0, '220:45') })
   }
   const colocations = new List<string>(
     sortBy(
@@ -410,18 +411,18 @@ export function promotionObstacleOn(work: Work_, r: number, h: number): Obstacle
   )
   return size(colocations) === 0
     ? Unexplained$({ kind: 'Unexplained' })
-    : Colocated$({ kind: 'Colocated', constraint: itemAt(colocations, 0, '229:75') })
+    : Colocated$({ kind: 'Colocated', constraint: itemAt(colocations, 0, '230:75') })
 }
 
 /**
  * The goals that must be met before this one, because of groups, containers, and mandatory colocation and ordering constraints.
- * (spec/survival/lacks.mu:235)
+ * (spec/survival/lacks.mu:236)
  */
 export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> {
-  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '236:20').entry))
+  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '237:20').entry))
   let all: List<Goal> = new List<Goal>(
     implicitPrerequisites(work, r).items.map(
-      i2 => Goal$({ name: itemAt(work.resources, i2, '237:25').name, leads: false })
+      i2 => Goal$({ name: itemAt(work.resources, i2, '238:25').name, leads: false })
     ),
   )
   for (const c of work.cib.constraints.items) {
@@ -441,8 +442,8 @@ export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> 
     }
   }
   for (const o of ordersBefore(work, r).items) {
-    if (goal.leads || o.nextTask === 'start') {
-      all = concat(all, goalsOf(work.cib, o.first, o.firstTask === 'promote'))
+    if (goal.leads || o.nextTask === taskStart) {
+      all = concat(all, goalsOf(work.cib, o.first, o.firstTask === taskPromote))
     }
   }
   return new List<Goal>(all.items.filter(g => !same(g, goal)))
@@ -450,10 +451,10 @@ export function prerequisitesOf(work: Work_, goal: Goal, r: number): List<Goal> 
 
 /**
  * The mandatory ordering constraints for which the resource's start or promotion waits.
- * (spec/survival/lacks.mu:255)
+ * (spec/survival/lacks.mu:256)
  */
 export function ordersBefore(work: Work_, r: number): List<Order> {
-  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '256:20').entry))
+  const ancestry = setOf<number>(selfAndAncestors(work, r).items.map(i => itemAt(work.resources, i, '257:20').entry))
   let all: List<Order> = List.of<Order>()
   for (const c of work.cib.constraints.items) {
     matched: {
@@ -480,22 +481,22 @@ export function ordersBefore(work: Work_, r: number): List<Order> {
   return new List<Order>(
     all.items.filter(
       o2 => o2.strength === 'Mandatory' &&
-        subset(setOf<string>([o2.firstTask, o2.nextTask]), setOf<string>(['start', 'promote']))
+        subset(setOf<string>([o2.firstTask, o2.nextTask]), setOf<string>([taskStart, taskPromote]))
     ),
   )
 }
 
 /**
  * The members that precede the resource in its group, and the containers in which it runs.
- * (spec/survival/lacks.mu:269)
+ * (spec/survival/lacks.mu:270)
  */
 export function implicitPrerequisites(work: Work_, r: number): List<number> {
-  const resource = itemAt(work.resources, r, '270:18')
-  const parent = itemAt(work.resources, resource.parent ?? r, '271:16')
+  const resource = itemAt(work.resources, r, '271:18')
+  const parent = itemAt(work.resources, resource.parent ?? r, '272:16')
   return concat(
     concat(
       parent.sort === 'Group' ? before(parent.members, r) : List.of<number>(),
-      new List<number>(itemAt(work.resources, resource.bundle ?? r, '274:31').replicas.items.map(p => p.container)),
+      new List<number>(itemAt(work.resources, resource.bundle ?? r, '275:31').replicas.items.map(p => p.container)),
     ),
     List.of<number>(resource.container ?? r),
   )
@@ -503,12 +504,12 @@ export function implicitPrerequisites(work: Work_, r: number): List<number> {
 
 /**
  * The goals of the CIB's resource `e` and of all its members. With `promote`, they include promotion.
- * (spec/survival/lacks.mu:279)
+ * (spec/survival/lacks.mu:280)
  */
 export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
   return nested(
     () => {
-      const entry = itemAt(cib.resources, e, '280:15')
+      const entry = itemAt(cib.resources, e, '281:15')
       let all: List<Goal> = new List<Goal>(
         setOf<boolean>([false, promote]).items.map(role => Goal$({ name: entry.name, leads: role })),
       )
@@ -517,6 +518,6 @@ export function goalsOf(cib: Cib, e: number, promote: boolean): List<Goal> {
       }
       return all
     },
-    '279:1',
+    '280:1',
   )
 }

@@ -5,6 +5,7 @@ import { partialOps } from '../../src/core/partial.ts'
 import type { EnumShape, RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedSet, maker, same, setOf } from '../../src/core/value.ts'
 import { type Deed, DeedShape } from '../cluster/steps.ts'
+import { taskStart } from '../policy/ocf.ts'
 import { lacksFenceDevice, optionsOf } from '../policy/unpack/options.ts'
 import { type Event, isRepair } from '../survival/faults.ts'
 import { type Fencer, kills, races } from '../survival/fencer.ts'
@@ -22,7 +23,7 @@ const { itemAt, valueAt } = partialOps(file)
 
 /**
  * How the reaction to an event ends. The cluster becomes quiescent, waits for fencing that no device can perform, or loops. In a loop,
- * it repeats the actions `again`, and meets the defects `failed` each time. (spec/survival/properties.mu:14)
+ * it repeats the actions `again`, and meets the defects `failed` each time. (spec/survival/properties.mu:15)
  */
 export type Finish =
   | Rec & { readonly kind: 'Rests' }
@@ -31,7 +32,7 @@ export type Finish =
 
 /**
  * A cluster after it has reacted to an event, with the actions that it executed.
- * (spec/survival/properties.mu:20)
+ * (spec/survival/properties.mu:21)
  */
 export type Scene = Rec & {
   readonly at: Situation
@@ -40,7 +41,7 @@ export type Scene = Rec & {
   readonly done: List<Deed>
 }
 
-/** spec/survival/properties.mu:27 */
+/** spec/survival/properties.mu:28 */
 export type Violation =
   | Rec & { readonly kind: 'Stranded'; readonly lack: Lack }
   | Rec & {
@@ -129,7 +130,7 @@ const Overlaps$ = maker<Violation>('kind', 'name')
 
 /**
  * The violations in a single result. `start` is the survey before the first fault, if a fault has occurred. An outage that existed then
- * is not reported again. (spec/survival/properties.mu:50)
+ * is not reported again. (spec/survival/properties.mu:51)
  */
 export function violationsIn(result: Scene, start: Survey | null): List<Violation> {
   const it = result.finish
@@ -146,7 +147,7 @@ export function violationsIn(result: Scene, start: Survey | null): List<Violatio
     return size(failed) !== 0
       ? new List<Violation>(
           failed.items.filter(
-            d => !result.at.away.items.some(h => itemAt(result.at.cib.nodes, h, '58:49').name === d.name)
+            d => !result.at.away.items.some(h => itemAt(result.at.cib.nodes, h, '59:49').name === d.name)
           ).map(d => Retried$({ kind: 'Retried', name: d.name })),
         )
       : new List<Violation>(
@@ -165,7 +166,7 @@ export function violationsIn(result: Scene, start: Survey | null): List<Violatio
   )
 }
 
-/** spec/survival/properties.mu:73 */
+/** spec/survival/properties.mu:74 */
 export function multipleActive(survey: Survey): List<Violation> {
   return new List<Violation>(
     pairs(survey.services).filter(([name2, s]) => !s.cloned && size(s.hosts) > 1).map(
@@ -174,20 +175,20 @@ export function multipleActive(survey: Survey): List<Violation> {
   )
 }
 
-/** Whether the primitive runs, or is promoted, as the goal requires. (spec/survival/properties.mu:77) */
+/** Whether the primitive runs, or is promoted, as the goal requires. (spec/survival/properties.mu:78) */
 export function isMet(survey: Survey, goal: Goal): boolean {
   return !survey.lacks.items.some(l => l.goal.name === goal.name && (goal.leads || !l.goal.leads)) &&
     size(
       goal.leads
-        ? valueAt(survey.services, goal.name, '79:38').leaders
-        : valueAt(survey.services, goal.name, '79:84').hosts,
+        ? valueAt(survey.services, goal.name, '80:38').leaders
+        : valueAt(survey.services, goal.name, '80:84').hosts,
     ) !==
       0
 }
 
 /**
  * Whether an outage is unintended: the resource is not disabled, or other resources are down because of it.
- * (spec/survival/properties.mu:83)
+ * (spec/survival/properties.mu:84)
  */
 export function isUnintended(outage: Lack): boolean {
   return !same(outage.cause, Disabled$({ kind: 'Disabled' })) || size(outage.followers) !== 0
@@ -196,10 +197,10 @@ export function isUnintended(outage: Lack): boolean {
 /**
  * Whether the cluster could have avoided the outage. It is correct to stop a resource without quorum or a ticket, and to leave resources
  * alone during maintenance. `auxiliary` resources are fence devices and connections; a `Blocked` one is active but cannot be recovered.
- * (spec/survival/properties.mu:87)
+ * (spec/survival/properties.mu:88)
  */
 export function isAvoidable(result: Scene, outage: Lack): boolean {
-  const service = valueAt(result.survey.services, outage.goal.name, '88:17')
+  const service = valueAt(result.survey.services, outage.goal.name, '89:17')
   if (service.auxiliary || !service.critical || size(result.at.maintenance) !== 0) {
     return false
   }
@@ -215,7 +216,7 @@ export function isAvoidable(result: Scene, outage: Lack): boolean {
 
 /**
  * Whether the resource, or one that it must be colocated with, really cannot run on the node.
- * (spec/survival/properties.mu:99)
+ * (spec/survival/properties.mu:100)
  */
 export function isDefective(result: Scene, blocked: Bar): boolean {
   const it = blocked.obstacle
@@ -228,19 +229,19 @@ export function isDefective(result: Scene, blocked: Bar): boolean {
   return result.at.defects.items.some(d2 => d2.host === blocked.host)
 }
 
-/** Whether the obstacle disappears when the failure-timeout expires. (spec/survival/properties.mu:107) */
+/** Whether the obstacle disappears when the failure-timeout expires. (spec/survival/properties.mu:108) */
 export function obstacleExpires(result: Scene, blocked: Bar): boolean {
   const it = blocked.obstacle
   if (it.kind === 'Threshold') {
     const { name: name2 } = it
-    return valueAt(result.survey.services, name2, '108:22').expires && !isDefective(result, blocked)
+    return valueAt(result.survey.services, name2, '109:22').expires && !isDefective(result, blocked)
   }
   return false
 }
 
 /**
  * The resources that were interrupted although the event did not affect them. `Moved` and `Restarted` are reported only if
- * `muster check` finds a change of the configuration that avoids them. (spec/survival/properties.mu:116)
+ * `muster check` finds a change of the configuration that avoids them. (spec/survival/properties.mu:117)
  */
 export function disturbances(was: Scene, event: Event, now: Scene): List<Violation> {
   if (!same(now.finish, Rests$({ kind: 'Rests' })) ||
@@ -252,13 +253,13 @@ export function disturbances(was: Scene, event: Event, now: Scene): List<Violati
   let all: SortedSet<Violation> = emptySet<Violation>()
   for (const c of interrupted(now.done).items) {
     if (has(keysOf(was.survey.services), c.name) && has(now.survey.available, c.host)) {
-      const old = valueAt(was.survey.services, c.name, '126:17')
-      const new2 = valueAt(now.survey.services, c.name, '127:17')
+      const old = valueAt(was.survey.services, c.name, '127:17')
+      const new2 = valueAt(now.survey.services, c.name, '128:17')
       if (has(old.hosts, c.host) && !old.auxiliary && size(new2.hosts) !== 0) {
         const stays = has(new2.hosts, c.host) && has(old.leaders, c.host) === has(new2.leaders, c.host)
         if (stays &&
           same(event, FailuresExpire$({ kind: 'FailuresExpire' })) &&
-          now.at.defects.items.some(d => d.task === 'start')) {
+          now.at.defects.items.some(d => d.task === taskStart)) {
           all = union(all, setOf<Violation>([Flaps$({ kind: 'Flaps', name: c.name })]))
         } else if (isBystander(was.survey, event, c, stays)) {
           all = union(
@@ -274,16 +275,16 @@ export function disturbances(was: Scene, event: Event, now: Scene): List<Violati
   return toList(all)
 }
 
-/** spec/survival/properties.mu:141 */
+/** spec/survival/properties.mu:142 */
 export function unmetGoals(survey: Survey): SortedSet<Goal> {
   return setOf<Goal>(
-    survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '142:46').auxiliary).map(l => l.goal),
+    survey.lacks.items.filter(l => !valueAt(survey.services, l.goal.name, '143:46').auxiliary).map(l => l.goal),
   )
 }
 
 /**
  * Whether the event did not affect this instance directly. `stays`: it ends on the same node, in the same role.
- * (spec/survival/properties.mu:145)
+ * (spec/survival/properties.mu:146)
  */
 export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolean): boolean {
   if (event.kind === 'NodeLost') {
@@ -297,14 +298,14 @@ export function isBystander(survey: Survey, event: Event, c: Copy, stays: boolea
   if (event.kind === 'Fails') {
     const { name: name2, host: h3 } = event
     return c.host !== h3 ||
-      stays && valueAt(survey.services, name2, '148:46').top !== valueAt(survey.services, c.name, '148:75').top
+      stays && valueAt(survey.services, name2, '149:46').top !== valueAt(survey.services, c.name, '149:75').top
   }
   return isRepair(event)
 }
 
 /**
  * Whether the reaction of the isolated node `h` matters: the others do not kill it, or it may kill them first. `others` is their state
- * before they react. (spec/survival/properties.mu:156)
+ * before they react. (spec/survival/properties.mu:157)
  */
 export function mayKeepRunning(fencer: Fencer, others: Situation, h: number): boolean {
   return has(ringNodes(others.cib), h) &&
@@ -314,7 +315,7 @@ export function mayKeepRunning(fencer: Fencer, others: Situation, h: number): bo
 
 /**
  * Whether the partition `side` is allowed to fence the node, and its devices really stop it.
- * (spec/survival/properties.mu:162)
+ * (spec/survival/properties.mu:163)
  */
 export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
   const options = optionsOf(side.cib)
@@ -323,7 +324,7 @@ export function isKilled(fencer: Fencer, side: Situation, h: number): boolean {
 
 /**
  * The violations after both sides of a split have reacted: `others` without the node `h`, and that node `alone`.
- * (spec/survival/properties.mu:168)
+ * (spec/survival/properties.mu:169)
  */
 export function splitViolations(fencer: Fencer, was: Scene, h: number, others: Scene, alone: Scene): List<Violation> {
   const isFenced = isKilled(fencer, others.at, h)
@@ -335,8 +336,8 @@ export function splitViolations(fencer: Fencer, was: Scene, h: number, others: S
   }
   let all: List<Violation> = List.of<Violation>()
   for (const [name2, old] of pairs(was.survey.services)) {
-    const withOthers = exclusiveHosts(valueAt(others.survey.services, name2, '182:37'))
-    const both = union(withOthers, exclusiveHosts(valueAt(alone.survey.services, name2, '183:44')))
+    const withOthers = exclusiveHosts(valueAt(others.survey.services, name2, '183:37'))
+    const both = union(withOthers, exclusiveHosts(valueAt(alone.survey.services, name2, '184:44')))
     if (!old.auxiliary && size(both) > Math.max(size(withOthers), size(exclusiveHosts(old)), 1)) {
       all = append(all, SplitBrain$({ kind: 'SplitBrain', name: name2 }))
     } else if (!old.auxiliary && has(exclusiveHosts(old), h) && size(without(withOthers, exclusiveHosts(old))) !== 0) {
@@ -348,7 +349,7 @@ export function splitViolations(fencer: Fencer, was: Scene, h: number, others: S
 
 /**
  * The nodes on which the resource has its exclusive role: Promoted for a clone, and otherwise Started.
- * (spec/survival/properties.mu:194)
+ * (spec/survival/properties.mu:195)
  */
 export function exclusiveHosts(service: Service): SortedSet<number> {
   return service.cloned ? service.leaders : service.hosts
@@ -356,7 +357,7 @@ export function exclusiveHosts(service: Service): SortedSet<number> {
 
 /**
  * The fault budget below which a violation is not reported. Some single events amount to two faults: a split in which both nodes are
- * fenced, and a failure followed by a failed recovery. (spec/survival/properties.mu:198)
+ * fenced, and a failure followed by a failed recovery. (spec/survival/properties.mu:199)
  */
 export function minimumFaults(violation: Violation, events: List<Event>): number {
   return same(violation, FenceRace$({ kind: 'FenceRace' })) ||

@@ -23,15 +23,14 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '../../src/core/value.ts'
+import { isActionEntry, runs } from '../cluster/history-entries.ts'
 import {
   type Ending,
   type Job,
   type Own,
   historyOf,
-  isActionEntry,
   isProbe,
   nodeHistoryOf,
-  runs,
   sorted,
   withAgentResult,
   withFailuresCleared,
@@ -43,6 +42,18 @@ import {
 import { asFenced, asOnline, withNodeHistory } from '../cluster/peers.ts'
 import { type Deed, DeedShape, type Step, StepShape, readySteps, stepsIn } from '../cluster/steps.ts'
 import type { Cib, Failures, History, Promotion } from '../policy/cib.ts'
+import {
+  exitError,
+  exitOk,
+  statusDone,
+  taskDemote,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskNotify,
+  taskReloadAgent,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
 import { type Transition, schedule } from '../policy/scheduler.ts'
 import type { Work_ } from '../policy/state.ts'
 import { isSatellite } from '../policy/unpack/nodes.ts'
@@ -69,20 +80,20 @@ const { itemAt, min, replaceAt, round, valueAt } = partialOps(file)
 
 /**
  * The steps of a transition. A plan depends on the CIB alone, so it can be cached. The plan of a quiescent cluster has no steps.
- * (spec/survival/reaction.mu:18)
+ * (spec/survival/reaction.mu:20)
  */
 export type Plan = Rec & { readonly steps: SortedMap<number, Step>; readonly survey: Survey }
 
-/** A resource on a node. (spec/survival/reaction.mu:21) */
+/** A resource on a node. (spec/survival/reaction.mu:23) */
 export type Copy = Rec & { readonly name: string; readonly host: number }
 
-/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:24) */
+/** A request to fence a node, or with `on` to unfence it. (spec/survival/reaction.mu:26) */
 export type Request = Rec & { readonly host: number; readonly on: boolean }
 
 /**
  * The result of a transition. `done` lists the executed actions in order, `unanswered` the requests that no device could perform, and
  * `failed` the defects that made an operation fail. `reloadsDue` lists the resources that migrated instead of reloading.
- * (spec/survival/reaction.mu:28)
+ * (spec/survival/reaction.mu:30)
  */
 export type Round = Rec & {
   readonly at: Situation
@@ -140,7 +151,7 @@ const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
 export const defaultPromotionScore: number = 5
 
-/** spec/survival/reaction.mu:36 */
+/** spec/survival/reaction.mu:38 */
 export function planOf(cib: Cib): Plan {
   const transition = schedule(cib)
   return planWith(
@@ -149,7 +160,7 @@ export function planOf(cib: Cib): Plan {
   )
 }
 
-/** spec/survival/reaction.mu:44 */
+/** spec/survival/reaction.mu:46 */
 export function planWith(steps: SortedMap<number, Step>, work: Work_): Plan {
   const quiescent = steps.values.every(s => !changesState(s.deed))
   return Plan$({ steps: quiescent ? emptyMap<number, Step>() : steps, survey: surveyOf(work, quiescent) })
@@ -157,7 +168,7 @@ export function planWith(steps: SortedMap<number, Step>, work: Work_): Plan {
 
 /**
  * The steps that can be executed. In an invalid transition, some steps wait for an action that is not in the graph, or for each other.
- * Those are omitted. (spec/survival/reaction.mu:51)
+ * Those are omitted. (spec/survival/reaction.mu:53)
  */
 export function executableSteps(transition: Transition): SortedMap<number, Step> {
   const all = stepsIn(transition)
@@ -165,7 +176,7 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
   let left: SortedMap<number, Step> = dropKeys(all, stuck)
   let ready: SortedSet<number> = readyIn(left, stuck)
   for (let turn = 0; size(ready) !== 0; turn++) {
-    round(turn, 100000, '56:3')
+    round(turn, 100000, '58:3')
     left = dropKeys(left, ready)
     ready = readyIn(left, stuck)
   }
@@ -174,28 +185,28 @@ export function executableSteps(transition: Transition): SortedMap<number, Step>
 
 /**
  * The fencing of a guest node is only a pseudo-action in the graph, but all resources on the guest have stopped by then. The step is
- * changed to record that. (spec/survival/reaction.mu:65)
+ * changed to record that. (spec/survival/reaction.mu:67)
  */
 export function withGuestFencing(work: Work_, id: number, step: Step): Step {
-  const action = itemAt(work.actions, id, '66:16')
+  const action = itemAt(work.actions, id, '68:16')
   return action.task === 'Fence' && action.pseudo
     ? alter(step, { deed: Releases$({ kind: 'Releases', host: action.host ?? 0 }) })
     : step
 }
 
-/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:72) */
+/** Whether an action changes the state of the cluster. (spec/survival/reaction.mu:74) */
 export function changesState(action: Deed): boolean {
   if (action.kind === 'Passes') return false
   if (action.kind === 'Runs') {
     const { job } = action
-    return job.task !== 'notify'
+    return job.task !== taskNotify
   }
   return true
 }
 
 /**
  * The number of transitions after which a cluster is assumed never to become quiescent. It allows for a start attempt on each node.
- * (spec/survival/reaction.mu:79)
+ * (spec/survival/reaction.mu:81)
  */
 export function maxTransitions(cib: Cib): number {
   return 12 + 2 * size(cib.nodes)
@@ -203,7 +214,7 @@ export function maxTransitions(cib: Cib): number {
 
 /**
  * Executes each step after its predecessors. A failed operation aborts the transition. Failed fencing blocks only the steps that wait
- * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:83)
+ * for it. Unfencing fails only if, in addition, some device is unresponsive. (spec/survival/reaction.mu:85)
  */
 export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Round {
   let result: Round = Round$({
@@ -217,9 +228,9 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
   let stuck: SortedSet<number> = emptySet<number>()
   let ready: SortedSet<number> = nextIn(left, stuck)
   for (let turn = 0; size(ready) !== 0 && size(result.failed) === 0; turn++) {
-    round(turn, 100000, '88:3')
+    round(turn, 100000, '90:3')
     for (const id of ready.items) {
-      const action = valueAt(left, id, '90:13').deed
+      const action = valueAt(left, id, '92:13').deed
       matched: {
         if (action.kind === 'Fences') {
           const { host: h, action: fenceAction } = action
@@ -247,20 +258,20 @@ export function executePlan(given2: Situation, plan: Plan, fencer: Fencer): Roun
 
 /**
  * The steps that begin next. Only a plan of Muster's controller can have a cycle, which `readySteps` breaks.
- * (spec/survival/reaction.mu:108)
+ * (spec/survival/reaction.mu:110)
  */
 export function nextIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const ready = readyIn(left, stuck)
   return size(ready) === 0 && size(stuck) === 0 ? toSet(readySteps(left)) : ready
 }
 
-/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:114) */
+/** The steps in `left` that have no predecessor in `left` or `stuck`. (spec/survival/reaction.mu:116) */
 export function readyIn(left: SortedMap<number, Step>, stuck: SortedSet<number>): SortedSet<number> {
   const open = union(keysOf(left), stuck)
   return setOf<number>(pairs(left).filter(([id, s]) => !s.after.items.some(a => has(open, a))).map(([id, s]) => id))
 }
 
-/** Executes one action, and records its result. (spec/survival/reaction.mu:120) */
+/** Executes one action, and records its result. (spec/survival/reaction.mu:122) */
 export function applyAction(result: Round, action: Deed, survey: Survey): Round {
   let result2: Round = result
   result2 = alter(result2, { done: append(result2.done, action) })
@@ -274,9 +285,9 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
     if (has(cluster.defects, defect)) {
       result2 = alter(result2, { at: applyFailure(cluster, h, known, survey) })
       result2 = alter(result2, { failed: union(result2.failed, setOf<Defect>([defect])) })
-    } else if (job.task !== 'migrate_to') {
+    } else if (job.task !== taskMigrateTo) {
       result2 = alter(result2, { at: applySuccess(cluster, h, known, survey) })
-      if (job.task === 'reload-agent') {
+      if (job.task === taskReloadAgent) {
         for (const n of indices(cluster.cib.nodes).items) {
           result2 = alter(result2, {
             at: alter(result2.at, {
@@ -284,17 +295,17 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
                 nodes: replaceAt(
                   result2.at.cib.nodes,
                   n,
-                  alter(itemAt(result2.at.cib.nodes, n, '137:15'), {
-                    promotions: itemAt(cluster.cib.nodes, n, '137:57').promotions,
+                  alter(itemAt(result2.at.cib.nodes, n, '139:15'), {
+                    promotions: itemAt(cluster.cib.nodes, n, '139:57').promotions,
                   }),
-                  '137:15',
+                  '139:15',
                 ),
               }),
             }),
           })
         }
       }
-      if (job.task === 'migrate_from' && has(result2.reloadsDue, job.name)) {
+      if (job.task === taskMigrateFrom && has(result2.reloadsDue, job.name)) {
         result2 = alter(result2, { at: storeHistory(result2.at, h, withReloadDue(historyAt(result2.at, h), known)) })
       }
     } else if (isReloadDue(historyOf(sorted(historyAt(cluster, h)), known))) {
@@ -327,15 +338,15 @@ export function applyAction(result: Round, action: Deed, survey: Survey): Round 
 
 /**
  * The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
- * (spec/survival/reaction.mu:164)
+ * (spec/survival/reaction.mu:166)
  */
 export function taskOf(job: Job): string {
-  return job.task === 'migrate_from' || job.task === 'reload-agent' ? 'start' : job.task
+  return job.task === taskMigrateFrom || job.task === taskReloadAgent ? taskStart : job.task
 }
 
 /**
  * The instances that were stopped or demoted. A live migration does not count as an interruption.
- * (spec/survival/reaction.mu:167)
+ * (spec/survival/reaction.mu:169)
  */
 export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   let stoppedOrDemoted: SortedSet<Copy> = emptySet<Copy>()
@@ -344,14 +355,14 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
     matched: {
       if (action.kind === 'Runs') {
         const { host: h, job } = action
-        if (job.task === 'stop' || job.task === 'demote') {
+        if (job.task === taskStop || job.task === taskDemote) {
           stoppedOrDemoted = union(stoppedOrDemoted, setOf<Copy>([Copy$({ name: job.name, host: h })]))
           break matched
         }
       }
       if (action.kind === 'Runs') {
         const { host: h2, job: job2 } = action
-        if (job2.task === 'migrate_to') {
+        if (job2.task === taskMigrateTo) {
           migrated = union(migrated, setOf<Copy>([Copy$({ name: job2.name, host: h2 })]))
           break matched
         }
@@ -365,30 +376,30 @@ export function interrupted(done2: List<Deed>): SortedSet<Copy> {
   return without(stoppedOrDemoted, migrated)
 }
 
-/** A node's operation history. (spec/survival/reaction.mu:185) */
+/** A node's operation history. (spec/survival/reaction.mu:187) */
 export function historyAt(cluster: Situation, h: number): Own {
-  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '185:74'))
+  return nodeHistoryOf(itemAt(cluster.cib.nodes, h, '187:74'))
 }
 
-/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:188) */
+/** Records a whole operation, from its beginning to its result. (spec/survival/reaction.mu:190) */
 export function withOperation(history: Own, job: Job, ending: Ending, fatal: boolean): Own {
   return withAgentResult(withPendingOperation(sorted(history), job), job, ending, fatal)
 }
 
 /**
  * Replaces a node's operation history. A remote or guest node is also marked as online.
- * (spec/survival/reaction.mu:192)
+ * (spec/survival/reaction.mu:194)
  */
 export function storeHistory(cluster: Situation, h: number, history: Own): Situation {
   let cluster2: Situation = cluster
-  const node = itemAt(cluster2.cib.nodes, h, '193:14')
+  const node = itemAt(cluster2.cib.nodes, h, '195:14')
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
         kindOf(node) === 'cluster' || isSatellite(node) ? withNodeHistory(node, history) : asOnline(node, history),
-        '194:3',
+        '196:3',
       ),
     }),
   })
@@ -397,7 +408,7 @@ export function storeHistory(cluster: Situation, h: number, history: Own): Situa
 
 /**
  * Gives an operation the instance number under which the node records its resource. Older Pacemaker versions numbered the instances of
- * anonymous clones too. (spec/survival/reaction.mu:200)
+ * anonymous clones too. (spec/survival/reaction.mu:202)
  */
 export function withInstanceNumber(history: Own, job: Job): Job {
   if (job.number !== null) {
@@ -411,29 +422,29 @@ export function withInstanceNumber(history: Own, job: Job): Job {
 
 /**
  * Records that a node was fenced. The reboot removes its defects. Only corosync nodes and satellites stay down until a `NodeBack` event.
- * (spec/survival/reaction.mu:210)
+ * (spec/survival/reaction.mu:212)
  */
 export function applyFencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, { defects: only(cluster2.defects, d => d.host !== h) })
-  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '212:36')), '#node-unfenced', false), {
+  const node = alter(withNodeFlag(asFenced(itemAt(cluster2.cib.nodes, h, '214:36')), '#node-unfenced', false), {
     promotions: List.of<Promotion>(),
   })
   if (kindOf(node) === 'cluster' || isSatellite(node)) {
-    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '214:5') }) })
+    cluster2 = alter(cluster2, { cib: alter(cluster2.cib, { nodes: replaceAt(cluster2.cib.nodes, h, node, '216:5') }) })
     cluster2 = alter(cluster2, { away: union(cluster2.away, setOf<number>([h])) })
     cluster2 = updateQuorumAndDc(cluster2)
   } else {
     cluster2 = alter(cluster2, {
       cib: alter(cluster2.cib, {
-        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '218:5'),
+        nodes: replaceAt(cluster2.cib.nodes, h, withNodeFlag(node, '#fenced', kindOf(node) === 'remote'), '220:5'),
       }),
     })
   }
   return cluster2
 }
 
-/** spec/survival/reaction.mu:222 */
+/** spec/survival/reaction.mu:224 */
 export function applyUnfencing(cluster: Situation, h: number): Situation {
   let cluster2: Situation = cluster
   cluster2 = alter(cluster2, {
@@ -442,11 +453,11 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
         cluster2.cib.nodes,
         h,
         withNodeFlag(
-          withNodeFlag(itemAt(cluster2.cib.nodes, h, '224:18'), '#node-unfenced', true),
+          withNodeFlag(itemAt(cluster2.cib.nodes, h, '226:18'), '#node-unfenced', true),
           '#device-changed',
           false,
         ),
-        '223:3',
+        '225:3',
       ),
     }),
   })
@@ -455,18 +466,18 @@ export function applyUnfencing(cluster: Situation, h: number): Situation {
 
 /**
  * Records a successful operation, with its effects on remote nodes and promotion scores.
- * (spec/survival/reaction.mu:231)
+ * (spec/survival/reaction.mu:233)
  */
 export function applySuccess(given2: Situation, h: number, job: Job, survey: Survey): Situation {
   const history = historyAt(given2, h)
   const found = isProbe(job) &&
     history.histories.items.some(one => one.name === job.name && one.number === job.number && runs(one.outcomes))
-  const ending = Ending$({ status: 0, code: found ? 0 : job.expected, at: given2.cib.now, reason: '' })
+  const ending = Ending$({ status: statusDone, code: found ? exitOk : job.expected, at: given2.cib.now, reason: '' })
   const cluster = storeHistory(given2, h, withOperation(keepingReload(history, job), job, ending, true))
-  if (job.task === 'stop') {
+  if (job.task === taskStop) {
     return withdrawPromotionScore(cluster, h, job)
   }
-  if (job.task !== 'start') {
+  if (job.task !== taskStart) {
     return cluster
   }
   if (job.type === 'remote') {
@@ -483,7 +494,7 @@ export function applySuccess(given2: Situation, h: number, job: Job, survey: Sur
   }
 }
 
-/** spec/survival/reaction.mu:247 */
+/** spec/survival/reaction.mu:249 */
 export function isReloadDue(history: History): boolean {
   return history.changedSinceStart === 'Reloadable' ||
     history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')
@@ -491,21 +502,21 @@ export function isReloadDue(history: History): boolean {
 
 /**
  * A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
- * (spec/survival/reaction.mu:252)
+ * (spec/survival/reaction.mu:254)
  */
 export function keepingReload(own: Own, job: Job): Own {
   const history = historyOf(own, job)
-  if (job.task !== 'demote' || !history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')) {
+  if (job.task !== taskDemote || !history.outcomes.items.some(o => isActionEntry(o) && o.parameters === 'Reloadable')) {
     return own
   }
   return withReloadDue(own, job)
 }
 
-/** Marks the remote node of this name as online. (spec/survival/reaction.mu:261) */
+/** Marks the remote node of this name as online. (spec/survival/reaction.mu:263) */
 export function connectRemote(cluster: Situation, name2: string): Situation {
   let cluster2: Situation = cluster
   for (const h of indices(cluster2.cib.nodes).items) {
-    const node = itemAt(cluster2.cib.nodes, h, '263:16')
+    const node = itemAt(cluster2.cib.nodes, h, '265:16')
     if (node.name === name2) {
       cluster2 = alter(cluster2, {
         cib: alter(cluster2.cib, {
@@ -513,7 +524,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
             cluster2.cib.nodes,
             h,
             withNodeFlag(asOnline(node, nodeHistoryOf(node)), '#fenced', false),
-            '265:7',
+            '267:7',
           ),
         }),
       })
@@ -524,7 +535,7 @@ export function connectRemote(cluster: Situation, name2: string): Situation {
 
 /**
  * Removes the promotion score of an instance that stops. A negative or permanent score remains.
- * (spec/survival/reaction.mu:271)
+ * (spec/survival/reaction.mu:273)
  */
 export function withdrawPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -533,9 +544,9 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
       nodes: replaceAt(
         cluster2.cib.nodes,
         h,
-        alter(itemAt(cluster2.cib.nodes, h, '272:3'), {
+        alter(itemAt(cluster2.cib.nodes, h, '274:3'), {
           promotions: new List<Promotion>(
-            itemAt(cluster2.cib.nodes, h, '274:14').promotions.items.filter(
+            itemAt(cluster2.cib.nodes, h, '276:14').promotions.items.filter(
               p => p.name !== job.name ||
                 p.number !== job.number ||
                 p.score < 0 ||
@@ -543,7 +554,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
             ),
           ),
         }),
-        '272:3',
+        '274:3',
       ),
     }),
   })
@@ -553,7 +564,7 @@ export function withdrawPromotionScore(cluster: Situation, h: number, job: Job):
 /**
  * Gives a starting instance a promotion score, as its agent would, but no higher than any other instance's positive score. An instance
  * in a container may set the score on the container's host, so it is set on all nodes.
- * (spec/survival/reaction.mu:283)
+ * (spec/survival/reaction.mu:285)
  */
 export function setPromotionScore(cluster: Situation, h: number, job: Job): Situation {
   let cluster2: Situation = cluster
@@ -564,13 +575,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
         List.of<number>(score),
         new List<number>(node.promotions.items.filter(p => p.name === job.name && p.score > 0).map(p => p.score)),
       ),
-      '286:14',
+      '288:14',
     )
   }
-  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '288:22')) === 'container'
+  for (const n of (kindOf(itemAt(cluster2.cib.nodes, h, '290:22')) === 'container'
     ? indices(cluster2.cib.nodes)
     : List.of<number>(h)).items) {
-    if (!itemAt(cluster2.cib.nodes, n, '289:16').promotions.items.some(
+    if (!itemAt(cluster2.cib.nodes, n, '291:16').promotions.items.some(
       p2 => p2.name === job.name && (job.number === null || p2.number === job.number)
     )) {
       cluster2 = alter(cluster2, {
@@ -578,13 +589,13 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
           nodes: replaceAt(
             cluster2.cib.nodes,
             n,
-            alter(itemAt(cluster2.cib.nodes, n, '290:7'), {
+            alter(itemAt(cluster2.cib.nodes, n, '292:7'), {
               promotions: append(
-                itemAt(cluster2.cib.nodes, n, '291:9').promotions,
+                itemAt(cluster2.cib.nodes, n, '293:9').promotions,
                 Promotion$({ name: job.name, number: job.number, score }),
               ),
             }),
-            '290:7',
+            '292:7',
           ),
         }),
       })
@@ -596,15 +607,15 @@ export function setPromotionScore(cluster: Situation, h: number, job: Job): Situ
 /**
  * Records a failed operation. Unless start-failure-is-fatal, a start is retried until the migration-threshold is reached, and these
  * attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
- * (spec/survival/reaction.mu:300)
+ * (spec/survival/reaction.mu:302)
  */
 export function applyFailure(cluster: Situation, h: number, job: Job, survey: Survey): Situation {
-  const fatal = job.task === 'stop' ||
+  const fatal = job.task === taskStop ||
     boolValue(merged(cluster.cib.settings, emptyContext), 'start-failure-is-fatal', true)
   const history = withOperation(
     historyAt(cluster, h),
     job,
-    Ending$({ status: 0, code: 1, at: cluster.cib.now, reason: '' }),
+    Ending$({ status: statusDone, code: exitError, at: cluster.cib.now, reason: '' }),
     fatal,
   )
   return storeHistory(
@@ -612,11 +623,11 @@ export function applyFailure(cluster: Situation, h: number, job: Job, survey: Su
     h,
     fatal
       ? history
-      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '307:72').threshold)),
+      : withFailCount(history, job.name, Math.max(1, valueAt(survey.services, job.name, '314:72').threshold)),
   )
 }
 
-/** spec/survival/reaction.mu:311 */
+/** spec/survival/reaction.mu:318 */
 export function withFailCount(history: Own, name2: string, count: number): Own {
   return alter(history, {
     failures: new List<Failures>(history.failures.items.map(f => f.name === name2 ? alter(f, { count }) : f)),

@@ -17,6 +17,7 @@ import {
 import { partialOps } from '../../src/core/partial.ts'
 import type { RecordShape } from '../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../src/core/value.ts'
+import { taskMonitor } from '../policy/ocf.ts'
 import { infinity } from '../policy/scores.ts'
 import { type Host, type Replica, type Resource, type Work_, available, promoted, topOf } from '../policy/state.ts'
 import { failureTimeoutOf } from '../policy/unpack/failures.ts'
@@ -32,7 +33,7 @@ import { type Goal, type Lack, LackShape, outagesOf } from '../survival/lacks.ts
 const file = 'spec/survival/survey.mu'
 const { itemAt } = partialOps(file)
 
-/** A primitive with all its instances. (spec/survival/survey.mu:12) */
+/** A primitive with all its instances. (spec/survival/survey.mu:13) */
 export type Service = Rec & {
   readonly instance: number
   readonly top: string
@@ -51,7 +52,7 @@ export type Service = Rec & {
 /**
  * The primitives by name, and the nodes that can run resources. `outages` is computed only if the cluster is quiescent (the scheduler
  * plans no change) and can start resources, which requires a node and, if fencing is enabled, a fence device.
- * (spec/survival/survey.mu:35)
+ * (spec/survival/survey.mu:36)
  */
 export type Survey = Rec & {
   readonly services: SortedMap<string, Service>
@@ -107,14 +108,14 @@ const Service$ = maker<Service>(
 )
 const Goal$ = maker<Goal>('name', 'leads')
 
-/** spec/survival/survey.mu:37 */
+/** spec/survival/survey.mu:38 */
 export function surveyOf(work: Work_, quiescent: boolean): Survey {
   const services = servicesOf(work)
   return Survey$({
     services,
     available: setOf<number>(
       indices(work.hosts).items.filter(
-        h => available(itemAt(work.hosts, h, '41:65')) && !itemAt(work.hosts, h, '41:88').closed
+        h => available(itemAt(work.hosts, h, '42:65')) && !itemAt(work.hosts, h, '42:88').closed
       ),
     ),
     lacks: quiescent && !lacksFenceDevice(work.options) && size(work.hosts) !== 0
@@ -123,15 +124,15 @@ export function surveyOf(work: Work_, quiescent: boolean): Survey {
   })
 }
 
-/** spec/survival/survey.mu:48 */
+/** spec/survival/survey.mu:49 */
 export function servicesOf(work: Work_): SortedMap<string, Service> {
   let all: SortedMap<string, Service> = emptyMap<string, Service>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '51:20')
+    const resource = itemAt(work.resources, r, '52:20')
     if (resource.sort === 'Primitive' && !resource.removed) {
       const known = get(all, resource.name) ?? serviceOf(work, r)
       const hosts = without(
-        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '54:54').online)),
+        setOf<number>(resource.active.items.filter(h => itemAt(work.hosts, h, '55:54').online)),
         migrationDuplicates(resource),
       )
       const key = resource.name
@@ -151,7 +152,7 @@ export function servicesOf(work: Work_): SortedMap<string, Service> {
 /**
  * The nodes on which a resource is recorded only because of a live migration. It is then recorded on both nodes, but runs on one.
  * The duplicate is the target of a partial migration, or the source of a dangling one.
- * (spec/survival/survey.mu:66)
+ * (spec/survival/survey.mu:67)
  */
 export function migrationDuplicates(resource: Resource): SortedSet<number> {
   const m = resource.migration
@@ -159,14 +160,14 @@ export function migrationDuplicates(resource: Resource): SortedSet<number> {
   return toSet(resource.dangling)
 }
 
-/** spec/survival/survey.mu:71 */
+/** spec/survival/survey.mu:72 */
 export function serviceOf(work: Work_, r: number): Service {
-  const resource = itemAt(work.resources, r, '72:18')
-  const top = itemAt(work.resources, topOf(work, r), '73:13')
+  const resource = itemAt(work.resources, r, '73:18')
+  const top = itemAt(work.resources, topOf(work, r), '74:13')
   const threshold: number = resource.threshold < infinity ? resource.threshold : 0
   return Service$({
     instance: r,
-    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '77:10').name,
+    top: itemAt(work.resources, resource.bundle ?? topOf(work, r), '78:10').name,
     cloned: top.sort === 'Clone',
     promotable: top.promotable,
     auxiliary: resource.device || resource.connects !== null,
@@ -176,14 +177,14 @@ export function serviceOf(work: Work_, r: number): Service {
     expires: failureTimeoutOf(work, r) > 0,
     remembers: threshold > 0 ||
       resource.operations.items.some(
-        o => o.name === 'monitor' && textValue(o.values, 'on-fail', 'restart') !== 'restart'
+        o => o.name === taskMonitor && textValue(o.values, 'on-fail', 'restart') !== 'restart'
       ),
     hosts: emptySet<number>(),
     leaders: emptySet<number>(),
   })
 }
 
-/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:94) */
+/** The goals that are not met, each with the first instance of its primitive. (spec/survival/survey.mu:95) */
 export function missingGoals(work: Work_, services: SortedMap<string, Service>): SortedMap<Goal, number> {
   return merge(
     mapOf<Goal, number>(
@@ -201,31 +202,31 @@ export function missingGoals(work: Work_, services: SortedMap<string, Service>):
 
 /**
  * Whether the resource has failed and is blocked, so that the cluster may not recover it.
- * (spec/survival/survey.mu:107)
+ * (spec/survival/survey.mu:108)
  */
 export function isStuck(work: Work_, service: Service): boolean {
-  const resource = itemAt(work.resources, service.instance, '108:18')
+  const resource = itemAt(work.resources, service.instance, '109:18')
   return resource.blocked &&
     !service.cloned &&
     service.hosts.items.some(
-      h => itemAt(work.cib.nodes, h, '112:50').failures.items.some(f => f.name === resource.name)
+      h => itemAt(work.cib.nodes, h, '113:50').failures.items.some(f => f.name === resource.name)
     )
 }
 
 /**
  * Whether this resource of a bundle may be inactive without counting as an outage. One running container is enough for a bundle, and
  * only the primitive inside it, which is cloned, must then run too. If no container runs, only the first one counts as an outage.
- * (spec/survival/survey.mu:117)
+ * (spec/survival/survey.mu:118)
  */
 export function isSpare(work: Work_, service: Service): boolean {
   const replicas = itemAt(
     work.resources,
-    itemAt(work.resources, service.instance, '118:33').bundle ?? service.instance,
-    '118:18',
+    itemAt(work.resources, service.instance, '119:33').bundle ?? service.instance,
+    '119:18',
   ).replicas
   if (size(replicas) === 0) {
     return false
   }
-  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '120:39').active) !== 0)
-  return service.cloned ? !running : running || itemAt(replicas, 0, '121:61').container !== service.instance
+  const running = replicas.items.some(p => size(itemAt(work.resources, p.container, '121:39').active) !== 0)
+  return service.cloned ? !running : running || itemAt(replicas, 0, '122:61').container !== service.instance
 }

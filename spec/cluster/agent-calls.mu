@@ -1,30 +1,35 @@
 /// The agent and parameters with which a resource is active, and which calls must use them.
 ///
 /// The parameters may be secret, so the runtime holds the records: one in memory, and one on disk for the node's next incarnation, which
-/// probes each recorded resource. These functions decide when a record changes. `status` and `code` are as in `cluster/outcomes`.
+/// probes each recorded resource. These functions decide when a record changes. `status` and `code` are as in `policy/ocf`.
 
+use policy/ocf: exitNotRunning, exitOk, showsWorking, statusDone, statusNotInstalled, taskDemote, taskExpect,
+  taskMigrateFrom, taskMonitor, taskNotify, taskReloadAgent, taskStart, taskStop
 use cluster/outcomes: Job, isAdoptingProbe, isProbe
 
 /// `Remember` makes this call the resource's record.
 type RecordChange = Remember | Forget | Keep
 
-fn succeeded(status: int, code: int): bool = status == 0 and code == 0
+fn succeeded(status: int, code: int): bool = status == statusDone and code == exitOk
 
 /// Whether a monitor has found the resource running or promoted, possibly degraded.
-fn foundActive(status: int, code: int): bool = status == 0 and (code == 0 or code == 8 or code == 190 or code == 191)
+fn foundActive(status: int, code: int): bool = status == statusDone and showsWorking(code)
 
 /// Whether a task may leave the resource active with the parameters of its call, even if it fails. After `expect`, a migration may.
-fn activates(task: text): bool = task in { "start", "expect", "migrate_from" }
+fn activates(task: text): bool = task in { taskStart, taskExpect, taskMigrateFrom }
 
-fn isSuccessfulReload(task: text, status: int, code: int): bool = task == "reload-agent" and succeeded(status, code)
+fn isSuccessfulReload(task: text, status: int, code: int): bool = task == taskReloadAgent and succeeded(status, code)
 
 /// The change of the record in memory after a call. A failed probe leaves open whether the resource is active, unless the agent is missing.
 fn activeRecordAfter(task: text, interval: int, status: int, code: int, isRecorded: bool): RecordChange {
-  let mayBeActive = foundActive(status, code) or not isRecorded and status != 7 and code != 7
-  if activates(task) or isSuccessfulReload(task, status, code) or task == "monitor" and interval == 0 and mayBeActive {
+  let mayBeActive =
+    foundActive(status, code) or not isRecorded and status != statusNotInstalled and code != exitNotRunning
+  if activates(task)
+    or isSuccessfulReload(task, status, code)
+    or task == taskMonitor and interval == 0 and mayBeActive {
     return Remember
   }
-  return if task == "stop" and succeeded(status, code) then Forget else Keep
+  return if task == taskStop and succeeded(status, code) then Forget else Keep
 }
 
 /// Fence devices do not outlive the daemon, and recurring operations change nothing.
@@ -41,7 +46,8 @@ fn inheritedRecordAfter(job: Job, status: int, code: int, isRecorded: bool, asRe
   else if isProbe(job) and foundActive(status, code) and (not isRecorded or isAdoptingProbe(job) and not asRecorded)
     or isSuccessfulReload(job.task, status, code)
     then Remember
-  else if isProbe(job) and asRecorded and status == 0 and code == 7 or job.task == "stop" and succeeded(status, code)
+  else if isProbe(job) and asRecorded and status == statusDone and code == exitNotRunning
+    or job.task == taskStop and succeeded(status, code)
     then Forget
   else Keep
 
@@ -49,12 +55,13 @@ fn inheritedRecordAfter(job: Job, status: int, code: int, isRecorded: bool, asRe
 fn repeatsAsRecorded(job: Job, status: int, code: int): bool = isAdoptingProbe(job) and not foundActive(status, code)
 
 /// The probe by which the next incarnation looks for the job's resource.
-fn inheritedProbe(job: Job): Job = job with { task: "monitor", expected: 7 }
+fn inheritedProbe(job: Job): Job = job with { task: taskMonitor, expected: exitNotRunning }
 
 /// Whether a job runs with the agent and parameters of the recorded call. If the configured agent has changed, only the old one can
 /// demote and stop the resource.
 fn usesRecordedCall(job: Job, class: text, provider: text, type: text): bool =
-  job.task == "stop" or (job.task == "demote" or job.task == "notify") and not hasAgent(job, class, provider, type)
+  job.task == taskStop
+    or (job.task == taskDemote or job.task == taskNotify) and not hasAgent(job, class, provider, type)
 
 /// Whether a job has the agent of a recorded call. Only then can their parameters be compared.
 fn hasAgent(job: Job, class: text, provider: text, type: text): bool =

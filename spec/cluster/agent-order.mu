@@ -1,23 +1,25 @@
 /// When a node's agents run. The actions of one resource run one at a time, in the order of their arrival, and behind any action that an
 /// earlier incarnation has left running. These functions decide the exceptions, and how many actions of different resources begin at once.
 
+use policy/ocf: taskDemote, taskMonitor, taskNotify, taskStop
+
 /// Whether a task cancels the recurring monitors of its resource instead of waiting for them. Otherwise a hanging monitor would delay
 /// the stop that recovers from it.
-fn interruptsMonitors(task: text): bool = task == "stop" or task == "demote"
+fn interruptsMonitors(task: text): bool = task == taskStop or task == taskDemote
 
 /// The time that an interrupted monitor has left to exit by itself. A monitor that finds a failure often writes a node attribute first,
 /// and that write can cause the stop. Killing the monitor at once would lose the failure.
 fn interruptionDelay(): duration = 500ms
 
 /// Stops and demotions may have a deadline, and they wait for notifications.
-fn isUrgent(task: text): bool = interruptsMonitors(task) or task == "notify"
+fn isUrgent(task: text): bool = interruptsMonitors(task) or task == taskNotify
 
 /// A node that starts a hundred agents at once loses its token. But a slow agent mostly sleeps, and must not delay others. So each lane
 /// has a few slots, and an action releases its slot when it ends or after `slotTime`.
 type Lane = Starts | Probes | Stops | Monitors
 
 fn laneOf(task: text, interval: int): Lane =
-  if task == "monitor" then if interval > 0 then Monitors else Probes else if isUrgent(task) then Stops else Starts
+  if task == taskMonitor then if interval > 0 then Monitors else Probes else if isUrgent(task) then Stops else Starts
 
 fn slotsPerLane(cores: int): int = 2 * cores
 

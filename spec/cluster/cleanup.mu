@@ -5,6 +5,7 @@
 /// `CleanupInFlight` (cluster/models/configuration-changes) and `CleanupOfClone` (cluster/models/ordinary-day) check this.
 
 use policy/cib: Cib, History
+use policy/ocf: taskMonitor
 use policy/scheduler: unpackConfiguration
 use policy/unpack/history: unpackHistory
 use cluster/outcomes: Job, NodeHistory, Instance, adoptingProbeFor, jobFor, mayRun, nodeHistoryOf, showsFailure,
@@ -123,7 +124,7 @@ fn ownProbesDue(host: int, cib: Cib, pinned: set<text>): list<Job> {
   let byHand = if changed == {} then {} else changed & unmanagedOn(host, cib)
   return [
     if h.name in byHand then adoptingProbeFor(h, defaultOperationTimeout)
-    else jobFor(h, "monitor", defaultOperationTimeout)
+    else jobFor(h, taskMonitor, defaultOperationTimeout)
     for h in due
   ]
 }

@@ -17,6 +17,8 @@
 ///   parameters, and restart them.
 /// - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
 
+use policy/ocf: exitNotRunning, exitOk, exitPromoted, statusDone, statusPending, taskDemote, taskMigrateTo, taskMonitor,
+  taskPromote, taskStart, taskStop
 use totem/types: Regular
 use policy/cib: Cib, History, NodeEntry, OpHistoryEntry
 use policy/scheduler: Transition
@@ -53,8 +55,8 @@ type Disruption =
 fn disruptionBy(node: Node, job: Job): Disruption? {
   let instance = Instance(name: job.name, number: job.number)
   return
-    if job.task in { "stop", "migrate_to" } then Some(Stops(node, instance))
-    else if job.task == "demote" then Some(Demotes(node, instance))
+    if job.task in { taskStop, taskMigrateTo } then Some(Stops(node, instance))
+    else if job.task == taskDemote then Some(Demotes(node, instance))
     else None
 }
 
@@ -75,26 +77,30 @@ fn disruptionsIn(transition: Transition, cluster: Cluster): set<Disruption> {
 // ---------------------------------------------------------------- the status, corrected by the truth
 
 fn hasSucceeded(o: OpHistoryEntry): bool =
-  o.status == 0 and (o.code == o.expected or o.task == "monitor" and o.interval == 0 and o.code in { 0, 7, 8 })
+  o.status == statusDone
+    and (
+      o.code == o.expected
+        or o.task == taskMonitor and o.interval == 0 and o.code in { exitOk, exitNotRunning, exitPromoted }
+    )
 
 /// The role that a history shows, or `None` if it ends with a failure.
 fn recordedRole(entries: list<OpHistoryEntry>): TrueRole? = match last(entries) {
   None => Some(Inactive)
   Some(o) =>
     if not hasSucceeded(o) then None
-    else if o.code == 7 or not runs(entries) then Some(Inactive)
-    else if o.code == 8 or o.task == "promote" then Some(Primary)
+    else if o.code == exitNotRunning or not runs(entries) then Some(Inactive)
+    else if o.code == exitPromoted or o.task == taskPromote then Some(Primary)
     else Some(Running)
 }
 
 /// The operation that would have led to a role.
 fn entryFor(role: TrueRole): OpHistoryEntry =
   OpHistoryEntry(
-    task: if role == Primary then "promote" else if role == Running then "start" else "stop",
+    task: if role == Primary then taskPromote else if role == Running then taskStart else taskStop,
     interval: 0,
-    status: 0,
-    code: 0,
-    expected: 0,
+    status: statusDone,
+    code: exitOk,
+    expected: exitOk,
     call: 0,
     changed: None,
     isLastFailure: false,
@@ -117,7 +123,7 @@ fn inFlightOn(node: NodeEntry): set<Instance> =
   {
     Instance(name: h.name, number: h.number)
     for h in nodeHistoryOf(node).histories
-    where exists o in h.entries: o.status == -1
+    where exists o in h.entries: o.status == statusPending
   }
 
 /// Corrects the histories and fail counts of an online node.

@@ -4,12 +4,14 @@
 /// scores or attributes. It does not cover a change back to the parameters that a resource still runs with, nor one that configures a
 /// deleted resource again while it is active. Only its node knows those parameters, so the dry run may predict a restart that is not needed.
 
+use policy/ocf: taskDemote, taskMigrateTo, taskPromote, taskReloadAgent, taskStart, taskStop
 use cluster/disruptions: ConditionChanged, ContactLost
 use cluster/messages: Execute, ParametersCompared
 
 /// An action that changes the role or the parameters of a resource on a node.
 type RoleChange = { node: Node, resource: text, task: text }
-fn changesRole(task: text): bool = task in { "start", "stop", "promote", "demote", "migrate_to", "reload-agent" }
+fn changesRole(task: text): bool =
+  task in { taskStart, taskStop, taskPromote, taskDemote, taskMigrateTo, taskReloadAgent }
 
 /// A dry run has predicted these actions, and the change is about to be made.
 signal Predicted(actions: set<RoleChange>)
@@ -41,7 +43,7 @@ monitor DryRunHolds {
     when predicted is Some(actions) and changesRole(job.task) else "no dry run covers the action"
     let action = RoleChange(node: node, resource: job.name, task: job.task)
     // The stop of a deleted clone begins with a demotion on every node, also of unpromoted instances.
-    let precedesStop = job.task == "demote" and action with { task: "stop" } in actions
+    let precedesStop = job.task == taskDemote and action with { task: taskStop } in actions
     assert onlyAsPredicted: action in actions or precedesStop
     outstanding := outstanding - { action }
   }

@@ -7,6 +7,7 @@
 /// Operations of one resource do not overlap, except that a stop or demotion interrupts a recurring monitor. `ClusterWatched`
 /// (cluster/models/single-faults) checks this as `oneAtATime`, and `RecoverySettles` (cluster/models/recovery) checks the settling stops.
 
+use policy/ocf: statusDone, taskCompare, taskDemote, taskSettle, taskStart, taskStop
 use cluster/controller: ReadyToExit
 use cluster/messages: Planned, Execute, CancelRecurring, Finished, Drain, RunAgent, AgentExited, SettlingRequested,
   CompareParameters, ParametersCompared
@@ -54,7 +55,7 @@ machine Executor {
 
   /// A comparison of parameters calls no agent, so it does not wait for other operations.
   on Execute(job) {
-    if job.task == "compare" {
+    if job.task == taskCompare {
       emit CompareParameters(job)
       return
     }
@@ -66,7 +67,7 @@ machine Executor {
     run(job)
   }
   on ParametersCompared(job, change) {
-    emit Finished(job, ending: AgentResult(status: 0, code: size(before(comparisons, change)), at: 0))
+    emit Finished(job, ending: AgentResult(status: statusDone, code: size(before(comparisons, change)), at: 0))
   }
   on CancelRecurring(job) {
     cancelRecurring([j for j in jobsOfInstance(recurring, job) where j.interval == job.interval])
@@ -91,7 +92,7 @@ machine Executor {
     }
   }
   /// Whether the running operation `current` yields to `next`. Otherwise a hanging monitor would delay the stop that recovers from it.
-  fn yieldsTo(current: Job, next: Job): bool = current.interval > 0 and next.task in { "stop", "demote" }
+  fn yieldsTo(current: Job, next: Job): bool = current.interval > 0 and next.task in { taskStop, taskDemote }
 
   on AgentExited(job, ending) {
     when has(running, job) else "the operation is not running"
@@ -107,8 +108,8 @@ machine Executor {
 
   /// Passes a result to the controller, and schedules the next run of a recurring operation.
   routine report(job: Job, ending: AgentResult) {
-    when job.task != "settle" else "the result of a settling stop is not recorded"
-    when job.interval == 0 or has(recurring, job) or ending.status == 0 and failed(job, ending)
+    when job.task != taskSettle else "the result of a settling stop is not recorded"
+    when job.interval == 0 or has(recurring, job) or ending.status == statusDone and failed(job, ending)
       else "it was cancelled meanwhile, and has found no failure"
     if has(recurring, job) { arm nextRun(job) for job.interval * 1ms }
     emit Finished(job, ending)
@@ -136,7 +137,7 @@ machine Executor {
 
   /// An announced restart is no longer outstanding once the resource has started, or a later stop has announced none.
   routine updateAnnouncedRestarts(job: Job, ending: AgentResult) {
-    if job.task == "start" and not failed(job, ending) or job.task == "stop" and not announcesRestart(job) {
+    if job.task == taskStart and not failed(job, ending) or job.task == taskStop and not announcesRestart(job) {
       promised := { j for j in promised where not sameResource(j, job) }
     }
     notices := notices - { job }
@@ -144,7 +145,7 @@ machine Executor {
 
   /// Runs a settling stop, which informs the agent that the announced restart will not happen.
   routine settle(stop: Job, notice: RecoveryHint) {
-    let job = stop with { task: "settle" }
+    let job = stop with { task: taskSettle }
     promised := promised - { stop }
     notices[job] := notice
     run(job)

@@ -1,6 +1,7 @@
 /// Single calls of a fence device: which device fits a target, which action its agent gets, and its delay, retries and success.
 /// `cluster/fence-levels` decides which calls are made. Times are in milliseconds.
 
+use policy/ocf: exitOk
 use cluster/fence-levels: Device
 use policy/cib: Cib, ResourceEntry
 use policy/values: emptyContext, merged
@@ -91,7 +92,8 @@ fn delayRange(action: text, base: int?, maximum: int?): DelayRange {
 }
 
 /// Whether an agent's exit code means success. `status` exits with 2 for a plug that is off.
-fn isSuccessfulExit(action: text, code: int): bool = code == 0 or action == "status" and code == 2
+fn isSuccessfulExit(action: text, code: int): bool = code == exitOk or action == "status" and code == exitPoweredOff
+const exitPoweredOff: int = 2
 
 /// A call of `on` starts within this time of its proposal, or not at all (see `cluster/fencer/consent`).
 const consentLasts: duration = 10s

@@ -14,6 +14,8 @@
 /// actions, and cluster/mutants/gate leaves out each clause.
 
 use policy/cib: OpHistoryEntry, Ticket
+use policy/ocf: exitInvalidParameter, exitNotInstalled, roleShownBy, statusDone, statusNotInstalled, statusPending,
+  taskDemote, taskMigrateFrom, taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
 use policy/state: promoted, started, stopped
 use policy/unpack/nodes: isSatellite
 use cluster/gate/limits: Limits, isBannedFrom, isProbedOn, limitsOf
@@ -45,32 +47,32 @@ type Refusal =
 /// Every member emits this when the gate refuses an action of `node`.
 signal ActivationRefused(node: Node, job: Job, refusal: Refusal)
 
-fn isActivation(job: Job): bool = job.task in { "start", "promote", "migrate_to", "migrate_from" }
+fn isActivation(job: Job): bool = job.task in { taskStart, taskPromote, taskMigrateTo, taskMigrateFrom }
 
 /// Why `node` must not run an activation. `target` is where the resource would become active, which is `node` except for `migrate_to`.
 fn refusalOf(view: GateView, node: Node, job: Job, target: Node): Refusal? {
   let cib = view.cluster.cib
   let here = Slot(node: node, number: job.number)
   // The second half of a migration activates nothing that the first was not admitted for.
-  if job.task == "migrate_from" {
+  if job.task == taskMigrateFrom {
     return if isArrivingAt(view, job, node) then None else Some(NoMigrationToComplete)
   }
   if not isConfigured(job, cib) { return Some(NotConfigured) }
   let limits = limitsOf(cib, job.name)
-  let role = if job.task == "promote" then promoted else started
+  let role = if job.task == taskPromote then promoted else started
   if job.number not in limits.numbers or limits.most[role] == 0 { return Some(NotConfigured) }
   // Only these resources are in doubt on a new ring. One with a ticket could arrive in a partition that has just lost it.
-  if job.task == "migrate_to" and (job.name not in migratable(cib) or limits.tickets != []) {
+  if job.task == taskMigrateTo and (job.name not in migratable(cib) or limits.tickets != []) {
     return Some(NotMigratable)
   }
   if not isAvailable(view, limits, target) { return Some(NodeUnavailable) }
 
   // The action replaces the last one in the history, and must not hide a role.
-  if exists o in entriesAt(view, job, here): isActionEntry(o) and o.status == -1 {
+  if exists o in entriesAt(view, job, here): isActionEntry(o) and o.status == statusPending {
     return Some(ActionPending)
   }
   let present = highestRoleAt(view, limits, job, here)
-  if present > role or present == stopped and job.task != "start" { return Some(WrongRole) }
+  if present > role or present == stopped and job.task != taskStart { return Some(WrongRole) }
 
   for t in limits.tickets {
     if constrains(t, role) and get(cib.tickets, t.ticket) != Some(false) {
@@ -158,28 +160,30 @@ fn highestRoleAt(view: GateView, limits: Limits, job: Job, slot: Slot): int {
     if isProbedOn(limits, node) and slot.node not in get(view.memory.erased, job.name) ?? {} {
       return anyRole
     }
-    if no o in history.entries: o.status == -1 { return stopped }
+    if no o in history.entries: o.status == statusPending { return stopped }
   }
   let mayHaveArrived = isOnline(node) and slot in get(view.memory.unverified, job.name) ?? {}
   // Where a failed stop is not followed by fencing, the role before it matters. Only the fail counts still show that.
-  let wasDemoted = not limits.fencesAfterStop and no f in node.failures: f.name == job.name and f.task == "demote"
+  let wasDemoted = not limits.fencesAfterStop and no f in node.failures: f.name == job.name and f.task == taskDemote
   let roles = [highestRoleAfter(o, o.task in limits.ignoredFailures, wasDemoted) for o in history.entries]
   return min(anyRole, max(append(roles, if mayHaveArrived then started else stopped)))
 }
 
-/// The highest role that an entry of a history allows. The exit codes are those of `cluster/outcomes`, with 2 for invalid parameters and
-/// 9 for a failed promoted instance. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
+/// The highest role that an entry of a history allows. With `on-fail=ignore`, a failure is `ignored`, and counts as a success.
 fn highestRoleAfter(o: OpHistoryEntry, ignored: bool, wasDemoted: bool): int {
-  let seen = if o.code in { 8, 9, 191 } then promoted else if o.code in { 0, 190 } then started else stopped
-  if isMonitorEntry(o) and o.status == 0 and not ignored { return seen }
+  let seen = max(stopped, roleShownBy(o.code))
+  if isMonitorEntry(o) and o.status == statusDone and not ignored { return seen }
   if not isActionEntry(o) { return stopped }
-  let succeeded = o.status != -1 and (ignored or not showsFailure(o))
+  let succeeded = o.status != statusPending and (ignored or not showsFailure(o))
   return match o.task {
-    "promote" => promoted
-    "demote" => if succeeded then started else promoted
-    "stop" => if succeeded then stopped else if o.status != -1 and wasDemoted then started else promoted
+    t where t == taskPromote => promoted
+    t where t == taskDemote => if succeeded then started else promoted
+    t where t == taskStop =>
+      if succeeded then stopped else if o.status != statusPending and wasDemoted then started else promoted
     // As in Pacemaker, a resource cannot run where its agent is missing or rejects its parameters.
-    "monitor" => if succeeded or o.code in { 2, 5 } or o.status == 7 then seen else promoted
+    t where t == taskMonitor =>
+      if succeeded or o.code in { exitInvalidParameter, exitNotInstalled } or o.status == statusNotInstalled then seen
+      else promoted
     _ => started
   }
 }
@@ -197,7 +201,7 @@ fn isMigratingTo(view: GateView, job: Job, source: Slot, target: Node): bool {
   return
     pendingMigrationTarget(entries) == name
       or match lastAction(entries) {
-        Some(o) => o.task == "migrate_to" and o.target == name and not showsFailure(o)
+        Some(o) => o.task == taskMigrateTo and o.target == name and not showsFailure(o)
         None => false
       }
 }

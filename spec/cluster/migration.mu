@@ -10,6 +10,8 @@
 /// and stop it. A migration therefore begins with the operation `expect` on the target, which records them there (see
 /// `cluster/agent-calls`). `MigrationRedefined` checks that.
 
+use policy/ocf: exitNotRunning, exitOk, statusDone, statusPending, taskExpect, taskMigrateFrom, taskMigrateTo,
+  taskMonitor, taskStart, taskStop
 use cluster/outcomes: Job, NodeHistory, awaitsReload, historyOf, withReloadDue, isActionEntry, isObsolete, lastAction,
   showsFailure, mayRun, outcomesOf, withOutdatedParameters, nodeHistoryOf, sameResource, valueOne, withOutcomes
 use cluster/recovery: lineage
@@ -58,13 +60,13 @@ fn withReprobes(given: map<int, Step>, work: SchedulerState, doubted: set<text>)
   let activations = {
     id
     for id, s in given
-    where concerns(s, doubted) and taskOf(s) in { "start", "migrate_to", "migrate_from" }
+    where concerns(s, doubted) and taskOf(s) in { taskStart, taskMigrateTo, taskMigrateFrom }
   }
   let early = given - withSuccessors(given, activations)
   if hasUnfenced(given, work) { return early }
   let fencing = { id for id, s in early where s.command is FenceNode(_, _) and not s.command is FenceNode(_, "on") }
   let probes = {
-    jobOf(work, r, "monitor", monitorKey(0))
+    jobOf(work, r, taskMonitor, monitorKey(0))
     for r in indices(work.resources)
     where work.resources[r].name in doubted and not work.resources[r].removed
   }
@@ -75,7 +77,7 @@ fn withReprobes(given: map<int, Step>, work: SchedulerState, doubted: set<text>)
     // The added probes follow the resource's stops and first probes. The runtime delays a first probe until any agent process that the
     // previous daemon left running for the resource has ended.
     let own = get(byName, probe.name) ?? {}
-    let ahead = { i: s for i, s in early & own where probedResource(s) != None or taskOf(s) == "stop" }
+    let ahead = { i: s for i, s in early & own where probedResource(s) != None or taskOf(s) == taskStop }
     for h in indices(work.nodes) {
       if seemsInactive(work, h, probe, ahead) and not isArriving(work, h, probe) {
         steps[id] := Step(
@@ -96,12 +98,12 @@ fn withReprobes(given: map<int, Step>, work: SchedulerState, doubted: set<text>)
 fn withTargetsPrepared(given: map<int, Step>, work: SchedulerState): map<int, Step> {
   var steps = given
   var id = (last(keys(given)) ?? 0) + 1
-  let arriving = { work.actions[s.action].resource: s for _, s in given where taskOf(s) == "migrate_from" }
+  let arriving = { work.actions[s.action].resource: s for _, s in given where taskOf(s) == taskMigrateFrom }
   for departure, s in given {
-    let arrival = if taskOf(s) == "migrate_to" then get(arriving, work.actions[s.action].resource) else None
+    let arrival = if taskOf(s) == taskMigrateTo then get(arriving, work.actions[s.action].resource) else None
     if arrival is Some(other) {
       if other.command is RunOperation(h, job) {
-        steps[id] := other with { command: RunOperation(host: h, job: job with { task: "expect" }), after: s.after }
+        steps[id] := other with { command: RunOperation(host: h, job: job with { task: taskExpect }), after: s.after }
         steps[departure].after := { id }
         id := id + 1
       }
@@ -117,7 +119,7 @@ fn withTargetsStoppedLast(steps: map<int, Step>, work: SchedulerState, doubted: 
   if doubted == {} or fencing == {} { return steps }
   return {
     id: match s.command {
-      RunOperation(h, job) where job.task == "stop"
+      RunOperation(h, job) where job.task == taskStop
         and job.name in doubted
         and not mayRun(outcomesOf(nodeHistoryOf(work.cib.nodes[h]), job)) => s with { after: s.after + fencing }
       _ => s
@@ -154,25 +156,25 @@ fn isArriving(work: SchedulerState, host: int, probe: Job): bool =
 /// The steps that continue a migration after one of its halves has succeeded: `migrate_from`, and then the stop on the source. They run even
 /// after an abort, which must not leave the resource paused. Until that stop, the scheduler would neither migrate nor reload it.
 fn continuations(steps: map<int, Step>, job: Job, source: int?): set<int> =
-  if job.task == "migrate_to" then arrivals(steps, job) else { id for id, s in steps where stopsOn(s, job, source) }
+  if job.task == taskMigrateTo then arrivals(steps, job) else { id for id, s in steps where stopsOn(s, job, source) }
 fn arrivals(steps: map<int, Step>, job: Job): set<int> =
-  { id for id, s in steps where taskOf(s) == "migrate_from" and concerns(s, { job.name }) }
+  { id for id, s in steps where taskOf(s) == taskMigrateFrom and concerns(s, { job.name }) }
 fn stopsOn(step: Step, job: Job, host: int?): bool = match step.command {
-  RunOperation(h, other) => other.task == "stop" and sameResource(other, job) and Some(h) == host
+  RunOperation(h, other) => other.task == taskStop and sameResource(other, job) and Some(h) == host
   _ => false
 }
 
 /// Whether a step stops a resource on the source of a migration that an earlier transition has completed. The scheduler neither reloads
 /// nor migrates the resource in that graph, so another one has to follow. `MigrationReloadsAborted` checks that.
 fn endsDanglingMigration(steps: map<int, Step>, work: SchedulerState): bool =
-  exists _, s in steps: taskOf(s) == "stop" and s.action >= 0 and work.actions[s.action].endsDanglingMigration
+  exists _, s in steps: taskOf(s) == taskStop and s.action >= 0 and work.actions[s.action].endsDanglingMigration
 
 /// The same if the source is fenced, or if a stop ends a failed migration. The scheduler may count that as two instances of a clone.
 fn endsBrokenMigration(steps: map<int, Step>, work: SchedulerState): bool =
   exists _, s in steps:
     match s.command {
       FenceNode(h, action) => action != "on" and exists r in work.resources: h in r.dangling
-      RunOperation(h, job) where job.task == "stop" =>
+      RunOperation(h, job) where job.task == taskStop =>
         exists o in outcomesOf(nodeHistoryOf(work.cib.nodes[h]), job):
           isActionEntry(o) and o.target != None and showsFailure(o)
       _ => false
@@ -218,8 +220,8 @@ fn withReprobesAsStops(inout cib: Cib) {
       where own.histories[i].name in names and exists o in own.histories[i].entries: o.isLastFailure
     ] {
       own.histories[i].entries := [
-        if isActionEntry(o) and o.task == "monitor" and o.status == 0 and o.code == 7
-          then o with { task: "stop", code: 0, expected: 0 }
+        if isActionEntry(o) and o.task == taskMonitor and o.status == statusDone and o.code == exitNotRunning
+          then o with { task: taskStop, code: exitOk, expected: exitOk }
         else o
         for o in own.histories[i].entries
       ]
@@ -256,7 +258,7 @@ fn hasOldRoute(history: History, cib: Cib): bool =
         Some(n.name) == o.source
           and exists h in nodeHistoryOf(n).histories: h.name == history.name and endsInMigration(h)
 fn endsInMigration(history: History): bool = match lastAction(history.entries) {
-  Some(o) => o.task == "migrate_to" or o.task == "migrate_from" and showsFailure(o)
+  Some(o) => o.task == taskMigrateTo or o.task == taskMigrateFrom and showsFailure(o)
   None => false
 }
 
@@ -311,7 +313,7 @@ fn routesOf(steps: map<int, Step>, work: SchedulerState): map<int, Route> =
   {
     id: routeOf(work, work.actions[s.action].resource ?? 0)
     for id, s in steps
-    where taskOf(s) in { "migrate_to", "migrate_from" }
+    where taskOf(s) in { taskMigrateTo, taskMigrateFrom }
   }
 fn routeOf(work: SchedulerState, r: int): Route =
   Route(
@@ -324,7 +326,7 @@ fn withMigrationRoute(own: NodeHistory, job: Job, route: Route, cib: Cib): NodeH
   let source = first([nodeHistoryOf(n) for n in cib.nodes where n.name == route.source]) ?? own
   let old = historyOf(source, job)
   let outcomes = [
-    if o.status == -1 then o with { source: Some(route.source), target: Some(route.target) } else o
+    if o.status == statusPending then o with { source: Some(route.source), target: Some(route.target) } else o
     for o in outcomesOf(own, job)
   ]
   let now = withOutcomes(own, job, outcomes)

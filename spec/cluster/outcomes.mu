@@ -11,15 +11,17 @@
 /// node's executor, and `changedSinceStart` holds the result of comparing them with the CIB (see `cluster/reload`). A failure, monitor
 /// or pending entry has `parameters: Restarting` if the resource's definition has changed since that operation began. A failed start or
 /// monitor has `Unrecorded` until its own parameters have been compared, since the change may have been taken back.
-///
-/// The numbers are Pacemaker's. Execution status -2 is unknown, -1 pending, 0 done, 1 cancelled and 7 not installed. Exit code 0 is success, 5 not
-/// installed, 7 not running, 8 running promoted, and 190 and 191 are the degraded forms of 0 and 8.
 
 use policy/cib: Cib, FailCountEntry, History, NodeEntry, OpHistoryEntry, ParameterChange
+use policy/ocf: exitError, exitInvalidParameter, exitNotConfigured, exitNotRunning, exitOk, exitUnknown,
+  statusCancelled, statusDone, statusPending, statusUnknown, taskCompare, taskDemote, taskExpect, taskMigrateFrom,
+  taskMonitor, taskNotify, taskReloadAgent, taskStart, taskStop
 use policy/scores: infinity, plus
 use policy/state: ActionKey
 use policy/values: NameValueSet, Value
 use cluster/agent-order: interruptsMonitors
+export use cluster/history-entries: isAction, isActionEntry, isFailure, isMonitorEntry, isSeenRunning, lastAction,
+  mayRun, mayStillBePromoted, runs, showsFailure
 
 /// A resource operation. Three tasks call no agent: `compare` compares parameters, `asyncmon` is a failure that an operator reports, and
 /// `expect` prepares the target of a migration (see `cluster/migration`).
@@ -62,7 +64,7 @@ fn nodeHistoryOf(node: NodeEntry): NodeHistory =
 
 fn sameResource(one: Job, other: Job): bool = one.name == other.name and one.number == other.number
 
-fn isProbe(job: Job): bool = job.task == "monitor" and job.interval == 0
+fn isProbe(job: Job): bool = job.task == taskMonitor and job.interval == 0
 
 /// Whether the CIB has the job's resource, with the same agent.
 fn isConfigured(job: Job, cib: Cib): bool =
@@ -73,24 +75,19 @@ fn isConfigured(job: Job, cib: Cib): bool =
 /// counts as its healthy form.
 fn failed(job: Job, ending: AgentResult): bool =
   isFailure(job.task, job.interval, job.expected, ending.status, ending.code)
-fn isFailure(task: text, interval: int, expected: int, status: int, given: int): bool {
-  let code = if given == 190 then 0 else if given == 191 then 8 else given
-  let answered = task == "monitor" and interval == 0 and (code == 0 or code == 7 or code == 8)
-  return status != 0 or code != expected and not answered
-}
 
 /// The exit codes of `compare`.
 const comparisons: list<ParameterChange> = [Same, Restarting, Reloadable]
 
 /// The comparison with the parameters of the last failure, rather than with those of the start. Its expected exit code marks it.
-fn failureComparisonFor(h: History): Job = jobFor(h, "compare", 0) with { expected: 1 }
-fn comparesFailure(job: Job): bool = job.task == "compare" and job.expected == 1
+fn failureComparisonFor(h: History): Job = jobFor(h, taskCompare, 0) with { expected: exitError }
+fn comparesFailure(job: Job): bool = job.task == taskCompare and job.expected == exitError
 fn awaitsComparison(o: OpHistoryEntry): bool = o.isLastFailure and o.parameters == Unrecorded
 
 /// A probe that tries the configured parameters, and those of the start only if the former do not find the resource. Its expected exit
 /// code marks it.
-fn adoptingProbeFor(h: History, timeout: int): Job = jobFor(h, "monitor", timeout) with { expected: 0 }
-fn isAdoptingProbe(job: Job): bool = isProbe(job) and job.expected == 0
+fn adoptingProbeFor(h: History, timeout: int): Job = jobFor(h, taskMonitor, timeout) with { expected: exitOk }
+fn isAdoptingProbe(job: Job): bool = isProbe(job) and job.expected == exitOk
 
 fn outcome(job: Job, status: int, code: int, at: int, latest: bool): OpHistoryEntry =
   OpHistoryEntry(
@@ -98,7 +95,7 @@ fn outcome(job: Job, status: int, code: int, at: int, latest: bool): OpHistoryEn
     interval: job.interval,
     status: status,
     code: code,
-    expected: if isProbe(job) then 7 else job.expected,
+    expected: if isProbe(job) then exitNotRunning else job.expected,
     call: 0,
     changed: Some(at),
     isLastFailure: latest,
@@ -107,21 +104,9 @@ fn outcome(job: Job, status: int, code: int, at: int, latest: bool): OpHistoryEn
     parameters: Same
   )
 
-/// Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
-fn isAction(task: text): bool = task not in { "notify", "reload-agent", "compare", "asyncmon", "expect" }
-fn isActionEntry(o: OpHistoryEntry): bool = o.interval == 0 and not o.isLastFailure and isAction(o.task)
-fn isMonitorEntry(o: OpHistoryEntry): bool = o.interval > 0 and not o.isLastFailure
-
-fn lastAction(entries: list<OpHistoryEntry>): OpHistoryEntry? =
-  last([o for o in entries where isActionEntry(o) and o.status != -1])
-
 /// Whether an entry is the pending one of this operation, or the latest result of this monitor.
 fn tracks(o: OpHistoryEntry, job: Job): bool =
-  o.task == job.task and o.interval == job.interval and (o.status == -1 or isMonitorEntry(o))
-
-/// Whether an entry shows a failure, as `failed` does for a result.
-fn showsFailure(o: OpHistoryEntry): bool =
-  o.status not in { -2, -1, 1 } and isFailure(o.task, o.interval, o.expected, o.status, o.code)
+  o.task == job.task and o.interval == job.interval and (o.status == statusPending or isMonitorEntry(o))
 
 /// Sorts histories that were read from a file.
 fn sorted(own: NodeHistory): NodeHistory = own with { histories: [h for h in own.histories by h.name] }
@@ -189,36 +174,43 @@ fn asDefinedBy(history: History, job: Job): History =
 fn cancelsMonitors(job: Job): bool = job.interval == 0 and isAction(job.task)
 
 /// Whether an operation appears in the history at all.
-fn isRecorded(job: Job): bool = job.task not in { "notify", "expect" }
+fn isRecorded(job: Job): bool = job.task not in { taskNotify, taskExpect }
 
 /// Records an operation as pending.
 fn withPendingOperation(own: NodeHistory, job: Job): NodeHistory {
   if not isRecorded(job) { return own }
   var history = historyOf(own, job)
-  if job.task in { "start", "migrate_from" } or not mayRun(history.entries) {
+  if job.task in { taskStart, taskMigrateFrom } or not mayRun(history.entries) {
     history := asDefinedBy(history, job)
   }
   let kept = [
     o
     for o in history.entries
     where not tracks(o, job)
-      and not (cancelsMonitors(job) and (isMonitorEntry(o) or isActionEntry(o) and o.status == -1))
+      and not (cancelsMonitors(job) and (isMonitorEntry(o) or isActionEntry(o) and o.status == statusPending))
   ]
-  return withHistory(own, job, history with { entries: append(kept, outcome(job, -1, -1, 0, false)) })
+  return withHistory(
+    own,
+    job,
+    history with { entries: append(kept, outcome(job, statusPending, exitUnknown, 0, false)) }
+  )
 }
 
 /// Whether the result of a recurring monitor must be recorded: it differs from the one before. A monitor that keeps failing in the same
 /// way therefore counts as one failure, and its recovery is reported.
 fn mustRecord(own: NodeHistory, job: Job, ending: AgentResult): bool =
   exists o in outcomesOf(own, job):
-    tracks(o, job) and o.status != 1 and (o.status != ending.status or o.code != ending.code)
-      or o.status == -1 and interruptsMonitors(o.task) and isNewFailure(own, job, ending)
+    tracks(o, job) and o.status != statusCancelled and (o.status != ending.status or o.code != ending.code)
+      or o.status == statusPending and interruptsMonitors(o.task) and isNewFailure(own, job, ending)
 
 /// Whether a result is the first failure of this monitor since the last action. It counts even if the monitor has been cancelled for a stop
 /// or demotion, because the monitor may have caused that action itself, by deleting a promotion score just before it exits.
 fn isNewFailure(own: NodeHistory, job: Job, ending: AgentResult): bool {
   let all = outcomesOf(own, job)
-  let since = drop(all, max([0] + [i for i in indices(all) where isActionEntry(all[i]) and all[i].status != -1]))
+  let since = drop(
+    all,
+    max([0] + [i for i in indices(all) where isActionEntry(all[i]) and all[i].status != statusPending])
+  )
   return failed(job, ending) and no o in since: isOfMonitor(o, job) and showsFailure(o)
 }
 
@@ -228,7 +220,9 @@ fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool)
   var history = historyOf(own, job)
   let begun = first([o for o in history.entries where tracks(o, job)])
   let overtaken =
-    begun == None and cancelsMonitors(job) and exists o in history.entries: isActionEntry(o) and o.status == -1
+    begun == None
+      and cancelsMonitors(job)
+      and exists o in history.entries: isActionEntry(o) and o.status == statusPending
   // An urgent stop may be queued behind this action. It stays pending, and its result will count instead.
   if not isRecorded(job) or overtaken { return own }
   history.entries := [o for o in history.entries where not tracks(o, job)]
@@ -236,7 +230,7 @@ fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool)
   if comparesFailure(job) {
     return if begun == None then own else withHistory(own, job, withFailureCompared(history, result))
   }
-  if job.task in { "compare", "reload-agent" } {
+  if job.task in { taskCompare, taskReloadAgent } {
     return if begun == None then own else withHistory(own, job, withParametersSettled(history, result))
   }
   if isProbe(job) and provesNothing(history, result) {
@@ -253,24 +247,24 @@ fn withAgentResult(own: NodeHistory, job: Job, ending: AgentResult, fatal: bool)
     recordAction(history, job, result)
   } else if begun is Some(before) and job.interval > 0 {
     // The monitor may have been cancelled while its result was being multicast. Its entry is then missing, or says so.
-    history.entries := append(history.entries, if before.status == 1 then before else result)
+    history.entries := append(history.entries, if before.status == statusCancelled then before else result)
   }
   if history.entries == [] { return own }
   let now = withHistory(own, job, history)
   return
     if failed(job, ending)
-      then withFailureCounted(now, job, ending, job.task == "stop" or job.task == "start" and fatal)
+      then withFailureCounted(now, job, ending, job.task == taskStop or job.task == taskStart and fatal)
     else now
 }
 
 /// Makes a result the last action. An active resource keeps its agent and parameters until it has stopped.
 fn recordAction(inout history: History, job: Job, result: OpHistoryEntry) {
-  let forgetsFailure = job.task == "demote" and hasRecovered(history.entries)
+  let forgetsFailure = job.task == taskDemote and hasRecovered(history.entries)
   let others = [
     o
     for o in history.entries
     where not isActionEntry(o)
-      and (o.status == -1 or not isMonitorEntry(o))
+      and (o.status == statusPending or not isMonitorEntry(o))
       and not (o.isLastFailure and forgetsFailure)
   ]
   history.entries := append(others, result with { parameters: Same })
@@ -286,7 +280,7 @@ fn recordAction(inout history: History, job: Job, result: OpHistoryEntry) {
 /// recovery. The record of the failure must therefore go with the action, or the instance would be restarted. The fail count stays.
 fn hasRecovered(
   entries: list<OpHistoryEntry>
-): bool = match last([o for o in entries where o.isLastFailure or isActionEntry(o) and o.status != -1]) {
+): bool = match last([o for o in entries where o.isLastFailure or isActionEntry(o) and o.status != statusPending]) {
   Some(o) => not showsFailure(o)
   None => false
 }
@@ -308,13 +302,18 @@ fn completing(begun: OpHistoryEntry?, result: OpHistoryEntry): OpHistoryEntry = 
 /// parameters, so the history is dropped, and the scheduler probes again.
 fn provesNothing(history: History, result: OpHistoryEntry): bool =
   history.changedSinceStart != None
-    and (not mayRun([result]) or history.cleanedUp and result.status == 0 and result.code in { 2, 6 })
+    and (
+      not mayRun([result])
+        or history.cleanedUp
+          and result.status == statusDone
+          and result.code in { exitInvalidParameter, exitNotConfigured }
+    )
 
 /// Applies the result of a comparison or a reload, unless the definition has changed again meanwhile. A failed reload needs a restart.
 fn withParametersSettled(inout history: History, result: OpHistoryEntry) {
   if result.parameters != Same or history.changedSinceStart == None { return }
   let change =
-    if result.task == "compare" and result.code in indices(comparisons) then comparisons[result.code]
+    if result.task == taskCompare and result.code in indices(comparisons) then comparisons[result.code]
     else if showsFailure(result) then Restarting
     else Same
   history.changedSinceStart := if change == Same then None else Some(change)
@@ -323,7 +322,7 @@ fn withParametersSettled(inout history: History, result: OpHistoryEntry) {
 /// Applies the comparison of the last failure, unless the definition has changed again meanwhile.
 fn withFailureCompared(history: History, result: OpHistoryEntry): History {
   if result.parameters != Same { return history }
-  let change: ParameterChange = if result.status == 0 and result.code == 0 then Same else Restarting
+  let change: ParameterChange = if result.status == statusDone and result.code == exitOk then Same else Restarting
   return history with {
     entries: [if awaitsComparison(o) then o with { parameters: change } else o for o in history.entries]
   }
@@ -358,7 +357,8 @@ fn withFailuresCleared(own: NodeHistory, name: text): NodeHistory =
 fn withoutFailures(h: History): History =
   h with {
     entries: [
-      if isMonitorEntry(o) and showsFailure(o) then o with { status: -2, code: -1, changed: None } else o
+      if isMonitorEntry(o) and showsFailure(o) then o with { status: statusUnknown, code: exitUnknown, changed: None }
+      else o
       for o in h.entries
       where not o.isLastFailure
     ]
@@ -372,8 +372,8 @@ fn withOutdatedParameters(own: NodeHistory, names: set<text>): NodeHistory =
       else h with {
         changedSinceStart: if mayRun(h.entries) then Some(Unrecorded) else None,
         entries: [
-          if isActionEntry(o) and o.status != -1 then o
-          else if o.isLastFailure and o.task in { "start", "monitor" } then o with { parameters: Unrecorded }
+          if isActionEntry(o) and o.status != statusPending then o
+          else if o.isLastFailure and o.task in { taskStart, taskMonitor } then o with { parameters: Unrecorded }
           else o with { parameters: Restarting }
           for o in h.entries
         ]
@@ -412,12 +412,13 @@ fn withoutMonitor(own: NodeHistory, job: Job): NodeHistory {
     where isOfMonitor(o, job)
   ]
   let recovered =
-    size(current) > 1 and current[0].isLastFailure and current[1].status == 0 and not showsFailure(current[1])
+    size(current) > 1 and current[0].isLastFailure and current[1].status == statusDone and not showsFailure(current[1])
   let kept = [o for o in all where not isOfMonitor(o, job) or o.isLastFailure and not recovered]
   return withOutcomes(
     own,
     job,
-    if exists o in kept: isOfMonitor(o, job) then append(kept, outcome(job, 1, -1, 0, false) with { changed: None })
+    if exists o in kept: isOfMonitor(o, job)
+      then append(kept, outcome(job, statusCancelled, exitUnknown, 0, false) with { changed: None })
     else kept
   )
 }
@@ -449,38 +450,7 @@ const valueOne: Value = Value(
 
 /// Whether an online node has a pending operation.
 fn busy(node: NodeEntry): bool = match node.nodeState {
-  Some(p) => p.online > 0 and exists h in p.histories: exists o in h.entries: o.status == -1
-  None => false
-}
-
-/// Whether a recurring monitor has found the resource running, as after a start by hand.
-fn isSeenRunning(entries: list<OpHistoryEntry>): bool =
-  exists o in entries: isMonitorEntry(o) and o.status == 0 and o.code in { 0, 8 }
-
-/// Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
-fn runs(entries: list<OpHistoryEntry>): bool =
-  isSeenRunning(entries)
-    or match last([o for o in entries where isActionEntry(o) and (o.status != -1 or o.task != "monitor")]) {
-      None => false
-      Some(o) =>
-        if o.status != 0 then o.task != "monitor" and o.task != "start"
-        else if o.task == "monitor" then o.code == 0 or o.code == 8
-        else o.task != "stop" or o.code != 0
-    }
-
-/// Whether the resource is running, or a failed or pending action may have left it running.
-fn mayRun(entries: list<OpHistoryEntry>): bool =
-  isSeenRunning(entries)
-    or match last([o for o in entries where isActionEntry(o)]) {
-      None => entries != []
-      Some(o) =>
-        o.status != 7
-          and not (o.status == 0 and (o.task == "stop" and o.code == 0 or o.task == "monitor" and o.code in { 5, 7 }))
-    }
-
-/// Whether the last action is a failed demotion.
-fn mayStillBePromoted(entries: list<OpHistoryEntry>): bool = match lastAction(entries) {
-  Some(o) => o.task == "demote" and showsFailure(o)
+  Some(p) => p.online > 0 and exists h in p.histories: exists o in h.entries: o.status == statusPending
   None => false
 }
 
@@ -495,6 +465,6 @@ fn jobFor(h: History, task: text, timeout: int): Job =
     task: task,
     interval: 0,
     timeout: timeout,
-    expected: if task == "monitor" then 7 else 0,
+    expected: if task == taskMonitor then exitNotRunning else exitOk,
     notifies: None
   )

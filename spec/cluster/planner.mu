@@ -5,6 +5,7 @@
 /// first guarantee does not rest on them: each start, promotion and migration still has to pass `cluster/gate`.
 
 use policy/cib: Cib
+use policy/ocf: taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart
 use policy/scheduler: Transition
 use policy/state: SchedulerState
 use cluster/cleanup: hidesFailure, withoutCleanedUp
@@ -230,7 +231,7 @@ fn secureMigrations(
   protocol: int
 ) {
   // A resource may have arrived where its history shows it as stopped.
-  let activates = exists _, s in steps: taskOf(s) in { "start", "promote", "migrate_to", "migrate_from" }
+  let activates = exists _, s in steps: taskOf(s) in { taskStart, taskPromote, taskMigrateTo, taskMigrateFrom }
   if doubted != {} and (not awaitsProbes or protocol >= gateProtocol and activates) {
     steps := withReprobes(steps, work, doubted)
     if protocol >= gateProtocol { afterProbes(steps, work.cib, protocol) }
@@ -268,4 +269,4 @@ fn reasonsToReplan(plan: TransitionPlan, input: PlanInput, awaitsProbes: bool): 
 fn notifiesBesideFencing(plan: TransitionPlan): bool =
   (exists replan in plan.replans: replan is ReplanAfterActions(_))
     and (exists _, s in plan.steps: s.command is FenceNode(_, _))
-    and exists _, s in plan.steps: taskOf(s) == "notify"
+    and exists _, s in plan.steps: taskOf(s) == taskNotify

@@ -7,6 +7,7 @@
 /// `CleanupOfClone` (cluster/models/ordinary-day) checks this as `noNeedlessStop`.
 
 use policy/cib: Cib
+use policy/ocf: statusDone, taskMonitor, taskStart
 use policy/state: SchedulerState
 use cluster/outcomes: Job, isActionEntry, isProbe, nodeHistoryOf, outcomesOf, showsFailure
 use cluster/steps: Step, probedResource, taskOf, necessaryFor, withSuccessors
@@ -25,7 +26,7 @@ fn probesFirst(steps: map<int, Step>, work: SchedulerState, likelyActive: bool, 
     or not work.options.quorate and work.options.noQuorumPolicy != Freeze and work.options.noQuorumPolicy != Ignore {
     return steps
   }
-  if onlyStarts(steps) and not (likelyActive and exists _, s in steps: taskOf(s) == "start") {
+  if onlyStarts(steps) and not (likelyActive and exists _, s in steps: taskOf(s) == taskStart) {
     return steps
   }
   return necessaryFor(steps, probes + urgentAmong(steps, work.cib))
@@ -43,11 +44,11 @@ fn withoutAnsweredProbes(steps: map<int, Step>, cib: Cib): map<int, Step> =
   }
 fn isAnswered(probe: Job, host: int, cib: Cib): bool =
   exists o in outcomesOf(nodeHistoryOf(cib.nodes[host]), probe):
-    isActionEntry(o) and o.task == "monitor" and o.status == 0 and not showsFailure(o)
+    isActionEntry(o) and o.task == taskMonitor and o.status == statusDone and not showsFailure(o)
 
 fn urgentAmong(steps: map<int, Step>, cib: Cib): set<int> {
   let names = withoutTicket(cib)
   return { id for id, s in steps where isUrgent(s, names) and not s.command is FenceNode(_, "on") }
 }
 
-fn onlyStarts(steps: map<int, Step>): bool = forall _, s in steps: taskOf(s) in { "", "monitor", "start" }
+fn onlyStarts(steps: map<int, Step>): bool = forall _, s in steps: taskOf(s) in { "", taskMonitor, taskStart }

@@ -1,6 +1,7 @@
 /// An index of a transition's steps, so that handling a result does not need a scan of the graph. `ClusterRules`
 /// (cluster/models/single-faults) checks that the incrementally updated index equals `indexOf(steps)` (`indexed`).
 
+use policy/ocf: taskStart
 use cluster/outcomes: isProbe
 use cluster/steps: StepCommand, Step
 
@@ -41,7 +42,7 @@ fn indexOf(steps: map<int, Step>): StepIndex {
 
 /// The host whose window an action occupies. Only probes and starts do: other actions are urgent, or follow a probe or a start.
 fn windowOf(command: StepCommand): int? = match command {
-  RunOperation(h, job) where isProbe(job) or job.task == "start" => Some(h)
+  RunOperation(h, job) where isProbe(job) or job.task == taskStart => Some(h)
   _ => None
 }
 

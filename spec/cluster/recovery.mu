@@ -2,6 +2,7 @@
 /// hints are derived from the computed transition, and do not change it. `RecoveryCounts` and `RecoverySettles`
 /// (cluster/models/recovery) check them.
 
+use policy/ocf: taskMonitor, taskPromote, taskStart, taskStop
 use cluster/outcomes: Job, isProbe, sameResource
 use cluster/steps: jobOf
 use policy/cib: Cib
@@ -33,9 +34,9 @@ fn isReal(action: Action): bool = not action.pseudo and action.resource != None 
 /// The hint for each stop on a host. A resource that is stopped because of another's failure inherits that resource's count.
 fn recoveryHintsOn(transition: Transition, host: int): map<Job, RecoveryHint> {
   let work = transition.work
-  let stops = [s for s in plannedIn(transition, Stop, "stop") where s.host == host]
+  let stops = [s for s in plannedIn(transition, Stop, taskStop) where s.host == host]
   if stops == [] { return {} }
-  let starts = plannedIn(transition, Start, "start")
+  let starts = plannedIn(transition, Start, taskStart)
   let causes = causesOf(work, stops)
   var notices: map<Job, RecoveryHint> = {}
   for stop in stops {
@@ -107,7 +108,7 @@ fn orderedBehind(cib: Cib, entry: int): set<int> {
   }
   for constraint in cib.constraints {
     if constraint is RscOrder(o) and o.first in own and o.kind == Mandatory {
-      if o.firstTask in { "start", "promote" } and o.nextTask == "start" {
+      if o.firstTask in { taskStart, taskPromote } and o.nextTask == taskStart {
         behind := behind + { o.next }
       }
     }
@@ -127,8 +128,8 @@ fn lineage(cib: Cib, entry: int): set<int> = match cib.resources[entry].parent {
 /// restart on this node has been abandoned. `promised` holds the stops that announced one.
 fn settlingStopsDue(transition: Transition, host: int, promised: set<Job>): map<Job, RecoveryHint> {
   if promised == {} { return {} }
-  let starts = plannedIn(transition, Start, "start")
-  let probes = [p for p in plannedIn(transition, Monitor, "monitor") where p.host == host and isProbe(p.job)]
+  let starts = plannedIn(transition, Start, taskStart)
+  let probes = [p for p in plannedIn(transition, Monitor, taskMonitor) where p.host == host and isProbe(p.job)]
   return {
     job: RecoveryHint(planned: intentOf(starts, job, host), left: Some(0))
     for job in promised

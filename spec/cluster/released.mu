@@ -1,5 +1,6 @@
 /// Released names of the library that Muster itself does not use. spec/aliases.txt offers them in their former modules.
 
+use policy/ocf: statusPending, taskMonitor, taskStop
 use cluster/steps: Step, withoutUnsafeRecoveries
 use policy/cib: OpHistoryEntry
 use policy/state: SchedulerState
@@ -28,5 +29,5 @@ fn withoutDoubtfulStarts(steps: map<int, Step>, work: SchedulerState, demoting: 
 
 /// Whether a stop is pending after a failed probe. No result has then shown that the resource runs there.
 fn isPrecaution(outcomes: list<OpHistoryEntry>): bool =
-  (exists o in outcomes: o.isLastFailure and o.task == "monitor" and o.interval == 0)
-    and exists o in outcomes: o.task == "stop" and o.status == -1
+  (exists o in outcomes: o.isLastFailure and o.task == taskMonitor and o.interval == 0)
+    and exists o in outcomes: o.task == taskStop and o.status == statusPending

@@ -6,6 +6,7 @@
 /// a change takes effect, and `ChangedBack` (cluster/models/ordinary-day) that it causes no needless restart.
 
 use policy/cib: ParameterChange
+use policy/ocf: taskCompare
 use cluster/outcomes: Job, NodeHistory, awaitsComparison, failureComparisonFor, jobFor
 
 /// The result of a comparison. `differing` names the parameters whose values differ, and `reloadable` those that the agent can reload.
@@ -17,7 +18,7 @@ fn parameterChange(differing: set<text>, ofStart: bool, reloadable: set<text>): 
 /// the scheduler clears a fail count if they have changed. `FailureChangedBack` (cluster/models/ordinary-day) checks that.
 fn comparisonsDue(own: NodeHistory): list<Job> =
   [
-    if h.changedSinceStart == Some(Unrecorded) then jobFor(h, "compare", 0) else failureComparisonFor(h)
+    if h.changedSinceStart == Some(Unrecorded) then jobFor(h, taskCompare, 0) else failureComparisonFor(h)
     for h in own.histories
     where h.changedSinceStart == Some(Unrecorded) or exists o in h.entries: awaitsComparison(o)
   ]

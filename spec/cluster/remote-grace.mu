@@ -4,6 +4,7 @@
 /// begun actions since then. The transition therefore acts only on resources that cannot run on them, and that no constraint links to a
 /// resource that can.
 
+use policy/ocf: taskNotify
 use cluster/peers: asOnline
 use cluster/outcomes: nodeHistoryOf
 use cluster/steps: Step, probedResource, taskOf, withSuccessors
@@ -25,7 +26,7 @@ fn independentOf(given: map<int, Step>, work: SchedulerState, hosts: set<int>): 
   let needless = { id for id, s in given where isOn(s, hosts) and probedResource(s) ?? "" in free }
   let steps = given - needless
   let waiting = withSuccessors(steps, { id for id, s in steps where dependsOn(s, hosts, free) })
-  if no id in waiting: taskOf(steps[id]) == "notify" { return steps - waiting }
+  if no id in waiting: taskOf(steps[id]) == taskNotify { return steps - waiting }
   return steps - withSuccessors(steps, waiting + { id for id, s in steps where s.command is FenceNode(_, _) })
 }
 

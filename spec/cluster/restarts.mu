@@ -7,6 +7,7 @@
 /// Any other cause of an abort cancels the start, and so does a change of a promotion score, since a failover must not wait for it.
 /// `RestartKeepsAttribute` (cluster/models/settling) checks this.
 
+use policy/ocf: taskStart, taskStop
 use cluster/attribute-values: AttributeValue
 use cluster/messages: Cluster
 use cluster/outcomes: sameResource
@@ -27,14 +28,14 @@ fn scoresOf(written: Written, node: Node): map<text, AttributeValue> =
 fn restartsUnderWay(steps: map<int, Step>, hosts: set<int>): set<int> {
   var all: set<int> = {}
   for _, stop in steps {
-    if stop.command is RunOperation(h, job) and stop.begun and job.task == "stop" and h in hosts {
+    if stop.command is RunOperation(h, job) and stop.begun and job.task == taskStop and h in hosts {
       let needed = withPredecessors(
         steps,
         {
           id
           for id, s in steps
           where match s.command {
-            RunOperation(host, other) => host == h and other.task == "start" and sameResource(other, job)
+            RunOperation(host, other) => host == h and other.task == taskStart and sameResource(other, job)
             _ => false
           }
         }
@@ -42,7 +43,7 @@ fn restartsUnderWay(steps: map<int, Step>, hosts: set<int>): set<int> {
       let waiting = [
         s
         for _, s in steps & needed
-        where s.command != PseudoAction and not (s.begun and taskOf(s) == "stop")
+        where s.command != PseudoAction and not (s.begun and taskOf(s) == taskStop)
       ]
       if size(waiting) == 1 { all := all + needed }
     }

@@ -1,6 +1,8 @@
 /// Converts the scheduler's transition graph to the steps that the controller executes. A step corresponds to a synapse of Pacemaker's
 /// graph: an action, and the actions that must finish before it.
 
+use policy/ocf: exitNotRunning, exitOk, exitPromoted, taskDemote, taskMigrateFrom, taskMigrateTo, taskMonitor,
+  taskNotify, taskPromote, taskReloadAgent, taskStart, taskStop
 use cluster/outcomes: Job, isActionEntry, isProbe, mayRun, nodeHistoryOf, outcomesOf, runs, showsFailure
 use cluster/peers: isOnline
 use policy/cib: Cib, OpHistoryEntry
@@ -8,7 +10,7 @@ use policy/unpack/failures: operationOptions
 use policy/unpack/resources: promotedMax
 use policy/scheduler: Transition, schedule
 use policy/scores: infinity
-use policy/state: Action, ActionKey, Resource, Task, SchedulerState, allNamed, promoted, stopped, topOf
+use policy/state: Action, ActionKey, Resource, Task, SchedulerState, allNamed, promoted, stopped, topOf, unknown
 use policy/values: durationValue
 
 /// The action of a step. `host` is a node's index in the CIB.
@@ -88,7 +90,7 @@ fn unabortable(steps: map<int, Step>, work: SchedulerState): set<int> =
     id
     for id, s in steps
     where id >= 0
-      and (s.command == PseudoAction or taskOf(s) == "notify")
+      and (s.command == PseudoAction or taskOf(s) == taskNotify)
       and work.actions[s.action].priority == infinity
   }
 
@@ -119,7 +121,7 @@ fn inFlight(steps: map<int, Step>): list<Step> = [s for _, s in steps where s.be
 fn promotingAfterProbes(steps: map<int, Step>): map<int, Step> =
   {
     id: match s.command {
-      RunOperation(_, job) where job.task == "promote" =>
+      RunOperation(_, job) where job.task == taskPromote =>
         s with { after: s.after + { p for p, other in steps where probedResource(other) == Some(job.name) } }
       _ => s
     }
@@ -184,7 +186,7 @@ fn withoutUnsafeRecoveries(steps: map<int, Step>, work: SchedulerState): map<int
           for id, s in steps
           where match s.command {
             RunOperation(_, job) =>
-              job.task == "start"
+              job.task == taskStart
                 and exists n in work.cib.nodes:
                   exists h in nodeHistoryOf(n).histories: h.name == job.name and isDoubtful(h.entries)
             _ => false
@@ -211,7 +213,7 @@ fn clearingsIn(steps: map<int, Step>, cib: Cib): map<int, Step> =
 fn endsClearedFailure(steps: map<int, Step>, cib: Cib): bool =
   exists _, s in steps:
     match s.command {
-      RunOperation(h, job) where job.task == "stop" => hasClearedFailure(outcomesOf(nodeHistoryOf(cib.nodes[h]), job))
+      RunOperation(h, job) where job.task == taskStop => hasClearedFailure(outcomesOf(nodeHistoryOf(cib.nodes[h]), job))
       _ => false
     }
 fn hasClearedFailure(entries: list<OpHistoryEntry>): bool =
@@ -267,7 +269,7 @@ fn isUnblocked(steps: map<int, Step>, s: Step): bool =
   not s.begun
     and (no id in s.after: id in steps)
     and match s.command {
-      ShutDownNode(h) => no _, other in steps: hostOf(other) == Some(h) and taskOf(other) == "monitor"
+      ShutDownNode(h) => no _, other in steps: hostOf(other) == Some(h) and taskOf(other) == taskMonitor
       _ => true
     }
 
@@ -285,7 +287,7 @@ fn stepCommandOf(work: SchedulerState, action: Action): StepCommand {
         ClearFailures => ClearFailCount(host: h, name: work.resources[r].name)
         Delete => DeleteHistory(host: h, name: work.resources[r].name)
         ClearHistory => DeleteHistory(host: h, name: work.resources[r].name)
-        Cancel => CancelOperation(host: h, job: jobOf(work, r, "monitor", action.key))
+        Cancel => CancelOperation(host: h, job: jobOf(work, r, taskMonitor, action.key))
         task => RunOperation(host: h, job: jobOf(work, r, agentActionOf(task), action.key))
       }
     }
@@ -294,15 +296,15 @@ fn stepCommandOf(work: SchedulerState, action: Action): StepCommand {
 
 /// The name of the agent's action for a task.
 fn agentActionOf(task: Task): text = match task {
-  Start => "start"
-  Stop => "stop"
-  Promote => "promote"
-  Demote => "demote"
-  Notify => "notify"
-  MigrateTo => "migrate_to"
-  MigrateFrom => "migrate_from"
-  Reload => "reload-agent"
-  _ => "monitor"
+  Start => taskStart
+  Stop => taskStop
+  Promote => taskPromote
+  Demote => taskDemote
+  Notify => taskNotify
+  MigrateTo => taskMigrateTo
+  MigrateFrom => taskMigrateFrom
+  Reload => taskReloadAgent
+  _ => taskMonitor
 }
 
 /// The default timeout of an operation, in milliseconds.
@@ -321,19 +323,19 @@ fn jobOf(work: SchedulerState, r: int, task: text, key: ActionKey): Job {
     task: task,
     interval: key.interval,
     timeout: if asked > 0 then asked else defaultOperationTimeout,
-    expected: if task == "monitor" then expectedExitCode(resource, key.interval) else 0,
-    notifies: if task == "notify" then Some(key) else None
+    expected: if task == taskMonitor then expectedExitCode(resource, key.interval) else exitOk,
+    notifies: if task == taskNotify then Some(key) else None
   )
 }
 
-/// The expected exit code of a monitor, according to its role. A probe expects 7, not running.
+/// The expected exit code of a monitor, according to its role. A probe expects a stopped resource.
 fn expectedExitCode(resource: Resource, interval: int): int {
-  if interval == 0 { return 7 }
-  let role = match first([o.role for o in resource.operations where o.name == "monitor" and o.interval == interval]) {
+  if interval == 0 { return exitNotRunning }
+  let role = match first([o.role for o in resource.operations where o.name == taskMonitor and o.interval == interval]) {
     Some(role) => role
-    None => 0
+    None => unknown
   }
-  return if role == promoted then 8 else if role == stopped then 7 else 0
+  return if role == promoted then exitPromoted else if role == stopped then exitNotRunning else exitOk
 }
 
 /// Whether a transition stops an instance of a promotable clone beyond `clone-max`. While that instance is active, its node's promotion
@@ -366,7 +368,7 @@ fn mayEnablePromotion(command: StepCommand, cib: Cib): bool =
     }
 
 fn startsAfterFailure(command: StepCommand, cib: Cib): bool = match command {
-  RunOperation(h, job) where job.task == "start" =>
+  RunOperation(h, job) where job.task == taskStart =>
     exists o in outcomesOf(nodeHistoryOf(cib.nodes[h]), job): isActionEntry(o) and showsFailure(o)
   _ => false
 }
@@ -382,7 +384,7 @@ fn isOfPromotable(command: StepCommand, work: SchedulerState): bool = match comm
 /// Whether an action starts an instance of a clone whose promoted roles the scheduler has all assigned. No further transition is needed
 /// then. It would return the role to a node whose promotion has failed, and so interrupt the service after every such failure.
 fn startsBesidePromoted(command: StepCommand, work: SchedulerState): bool = match command {
-  RunOperation(_, job) where job.task == "start" => isFullyPromoted(work, job.name)
+  RunOperation(_, job) where job.task == taskStart => isFullyPromoted(work, job.name)
   _ => false
 }
 

@@ -2,6 +2,8 @@
 /// of the previous one. The stops and fencing that a lost ticket requires wait only for actions of the affected resources.
 /// `LeaseBesideStuck` (cluster/models/leases) checks this as `stops`, and `PairRevokes` checks `isVacated` as `vacantMeansStopped`.
 
+use policy/ocf: exitOk, statusDone, statusPending, taskDemote, taskMigrateTo, taskMonitor, taskNotify, taskPromote,
+  taskStart, taskStop
 use cluster/outcomes: isAction, lastAction, mayRun, mayStillBePromoted, nodeHistoryOf
 use cluster/peers: isClean, isOnline, withNodeHistory
 use cluster/recovery: lineage
@@ -89,7 +91,7 @@ fn assumingPromoted(cib: Cib): Cib {
     for i in [i for i in indices(own.histories) where own.histories[i].name in names] {
       let entries = own.histories[i].entries
       if lastAction(entries) is Some(demotion) and mayStillBePromoted(entries) {
-        own.histories[i].entries := [demotion with { task: "promote", status: 0, code: 0 }]
+        own.histories[i].entries := [demotion with { task: taskPromote, status: statusDone, code: exitOk }]
         nodes[n] := withNodeHistory(nodes[n], own)
       }
     }
@@ -99,10 +101,14 @@ fn assumingPromoted(cib: Cib): Cib {
 
 fn atWorst(outcomes: list<OpHistoryEntry>): list<OpHistoryEntry> =
   [
-    if o.status != -1 then o
-    else o with { task: if o.task in { "promote", "demote" } then "promote" else "start", status: 0, code: 0 }
+    if o.status != statusPending then o
+    else o with {
+      task: if o.task in { taskPromote, taskDemote } then taskPromote else taskStart,
+      status: statusDone,
+      code: exitOk
+    }
     for o in outcomes
-    where o.status != -1 or o.task != "monitor" and isAction(o.task)
+    where o.status != statusPending or o.task != taskMonitor and isAction(o.task)
   ]
 
 /// The stops, demotions, fencing and probes of a graph that need not wait for the actions in flight, with their predecessors.
@@ -111,7 +117,7 @@ fn urgentSteps(steps: map<int, Step>, earlier: map<int, Step>, cib: Cib): map<in
   let names = withoutTicket(cib)
   let held = withSuccessors(steps, { id for id, s in steps where mustWait(s, cib, names) })
   let wanted = { id for id, s in steps - held where isUrgent(s, names) or probedResource(s) != None }
-  let flying = [s for s in inFlight(earlier) where taskOf(s) == "notify"]
+  let flying = [s for s in inFlight(earlier) where taskOf(s) == taskNotify]
   return necessaryFor(steps - held, wanted) + { -1 - i: flying[i] for i in indices(flying) }
 }
 
@@ -130,7 +136,7 @@ fn fencesAbsentNode(step: Step, cib: Cib): bool = match step.command {
 
 /// Whether a step fences a node, or stops or demotes one of the resources that have lost their ticket (`names`).
 fn isUrgent(step: Step, names: set<text>): bool = match step.command {
-  RunOperation(_, job) => job.task in { "stop", "demote" } and job.name in names
+  RunOperation(_, job) => job.task in { taskStop, taskDemote } and job.name in names
   other => other is FenceNode(_, _)
 }
 
@@ -140,9 +146,9 @@ fn mustWait(step: Step, cib: Cib, names: set<text>): bool = match step.command {
     job.name not in names
       or exists h in nodeHistoryOf(cib.nodes[host]).histories: h.name == job.name and h.number == job.number
   RunOperation(host, job) =>
-    job.task not in { "stop", "demote", "notify" }
+    job.task not in { taskStop, taskDemote, taskNotify }
       or exists h in nodeHistoryOf(cib.nodes[host]).histories:
-        h.name == job.name and exists o in h.entries: o.status == -1 and o.task in { "stop", "demote" }
+        h.name == job.name and exists o in h.entries: o.status == statusPending and o.task in { taskStop, taskDemote }
   ShutDownNode(_) => true
   _ => false
 }
@@ -163,7 +169,7 @@ fn isIdle(work: SchedulerState, steps: map<int, Step>, t: Ticket): bool {
     (no r in work.resources: r.name in names and r.active != [] and (r.role >= least or r.failed))
       and no _, s in steps:
         match s.command {
-          RunOperation(_, job) => job.name in names and job.task == "monitor" and job.interval == 0
+          RunOperation(_, job) => job.name in names and job.task == taskMonitor and job.interval == 0
           _ => false
         }
 }
@@ -175,16 +181,16 @@ fn isIdle(work: SchedulerState, steps: map<int, Step>, t: Ticket): bool {
 /// promoted role. The scheduler sees no conflict with an unpromoted instance, but its pending stop hides its role from `cluster/gate`.
 fn afterOpposites(given: map<int, Step>, cib: Cib, gated: bool): map<int, Step> {
   var steps = given
-  let tasks = if gated then { "start", "promote", "migrate_to" } else { "start", "promote" }
+  let tasks = if gated then { taskStart, taskPromote, taskMigrateTo } else { taskStart, taskPromote }
   for o in oppositesIn(cib) {
     let others = dependents(cib, o.other)
     let probes = { id for id, s in given where probedResource(s) ?? "" in others }
-    let stops = { id for id, s in given where gated and taskOf(s) == "stop" and roleStepOf(s).name in others }
+    let stops = { id for id, s in given where gated and taskOf(s) == taskStop and roleStepOf(s).name in others }
     let waiters = dependents(cib, o.waiter)
     for id, s in given {
       if s.command is RunOperation(_, job) and job.name in waiters and job.task in tasks {
-        let isConstrained = o.waiter.role != promoted or job.task == "promote"
-        let awaitsStops = isConstrained and (o.other.role == promoted or job.task == "migrate_to")
+        let isConstrained = o.waiter.role != promoted or job.task == taskPromote
+        let awaitsStops = isConstrained and (o.other.role == promoted or job.task == taskMigrateTo)
         let earlier = if awaitsStops then probes + stops else probes
         steps[id].after := steps[id].after + (earlier - withSuccessors(steps, { id }))
       }
@@ -199,7 +205,7 @@ fn withoutWaitingStarts(steps: map<int, Step>, work: SchedulerState): map<int, S
   var held: set<int> = {}
   for t in waitingIn(work) {
     let names = dependents(work.cib, t)
-    let task = if t.role == promoted then "promote" else "start"
+    let task = if t.role == promoted then taskPromote else taskStart
     held := held + { id for id, s in steps where taskOf(s) == task and roleStepOf(s).name in names }
   }
   return if held == {} then steps else steps - withSuccessors(steps, held)
@@ -218,7 +224,7 @@ fn handsOverByFencing(work: SchedulerState, steps: map<int, Step>): bool =
 /// without it would then restart that resource for ever. `RevokeBesideRestart` (cluster/models/settling) checks that.
 fn endsAnyRole(steps: map<int, Step>): bool {
   let operations = { roleStepOf(s) for _, s in steps }
-  let reverse = { "stop": "start", "demote": "promote" }
+  let reverse = { taskStop: taskStart, taskDemote: taskPromote }
   return exists o in operations: o.task in keys(reverse) and o with { task: reverse[o.task] } not in operations
 }
 type RoleStep = { host: int, name: text, number: int?, task: text }

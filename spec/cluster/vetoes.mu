@@ -4,6 +4,7 @@
 /// reason as text. Such a resource neither starts nor is promoted, and as a fence device it is not called. It is still monitored and
 /// stopped.
 
+use policy/ocf: taskPromote, taskStart
 use policy/cib: ResourceEntry
 
 /// The veto on the named resource, or else on its nearest ancestor that has one.
@@ -16,7 +17,7 @@ fn inheritedVeto(at: int?, resources: list<ResourceEntry>, vetoes: map<text, tex
   None => None
 }
 
-fn isSubjectToVeto(task: text): bool = task == "start" or task == "promote"
+fn isSubjectToVeto(task: text): bool = task == taskStart or task == taskPromote
 
 /// A satellite receives the veto and the parameters with each operation. Without the parameters it can run no task at all.
 fn satelliteRefusal(task: text, hasParameters: bool, veto: text?): text? =

@@ -13,6 +13,7 @@ const stopped: int = 1
 const started: int = 2
 const unpromoted: int = 3
 const promoted: int = 4
+const promotableRoles: list<int> = [unpromoted, promoted]
 
 const noIndices: list<int> = []
 

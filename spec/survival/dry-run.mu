@@ -1,5 +1,6 @@
 /// One transition of a dry run: the plan of `cluster/planner`, executed as in `survival/reaction`.
 
+use policy/ocf: exitOk, statusDone
 use cluster/outcomes: AgentResult, isProbe, outcomesOf, runs, sorted
 use cluster/planner: idleInput, planTransition
 use cluster/planner/replanning: Replan, replansAtResult, replansAtStep
@@ -37,8 +38,8 @@ fn replansOf(action: StepCommand, before: ClusterState, after: ClusterState): li
   if action is RunOperation(h, job) {
     let history = sorted(historyAt(before, h))
     let ending = AgentResult(
-      status: 0,
-      code: if isProbe(job) and runs(outcomesOf(history, job)) then 0 else job.expected,
+      status: statusDone,
+      code: if isProbe(job) and runs(outcomesOf(history, job)) then exitOk else job.expected,
       at: 0
     )
     return

@@ -1,6 +1,8 @@
 /// The faults and repairs that may occur in a quiescent cluster, and their effects on its state before it reacts.
 /// `muster check CIB.xml` searches their sequences. A satellite is a remote node without a connection resource (policy/unpack/nodes.mu).
 
+use policy/ocf: exitError, exitFailedPromoted, exitNotRunning, exitOk, exitPromoted, statusDone, statusPending,
+  taskMonitor, taskStart, taskStop
 use cluster/outcomes: AgentResult, Job, NodeHistory, mayRun, showsFailure, withFailuresCleared, nodeHistoryOf, runs,
   emptyHistory
 use cluster/peers: asLost, asFenced, asOnline
@@ -96,8 +98,8 @@ fn applyEvent(cluster: ClusterState, survey: Survey, setup: FixedSetup, event: E
   Fails(name, h) => failMonitor(cluster, name, h)
   KeepsFailing(name, h, times) =>
     storeHistory(cluster, h, withFailCount(historyAt(failMonitor(cluster, name, h), h), name, times))
-  CannotStart(name, h) => failMonitor(withDefect(cluster, name, { h }, "start"), name, h)
-  CannotStop(name, h) => failMonitor(withDefect(cluster, name, { h }, "stop"), name, h)
+  CannotStart(name, h) => failMonitor(withDefect(cluster, name, { h }, taskStart), name, h)
+  CannotStop(name, h) => failMonitor(withDefect(cluster, name, { h }, taskStop), name, h)
   FailuresExpire => cleanUpResources(cluster, expiringResources(cluster, survey))
   QuorumLost => updateQuorumAndDc(cluster with { quorumLost: true })
   QuorumBack => updateQuorumAndDc(cluster with { quorumLost: false })
@@ -202,7 +204,8 @@ fn withPendingCompleted(node: NodeEntry): NodeEntry = match node.nodeState {
   None => node
 }
 fn asCompleted(o: OpHistoryEntry): OpHistoryEntry =
-  if o.status == -1 then o with { status: 0, code: max(o.expected, 0), call: 0 } else o with { call: 0 }
+  if o.status == statusPending then o with { status: statusDone, code: max(o.expected, exitOk), call: 0 }
+  else o with { call: 0 }
 
 // ------------------------------------------------------------------ nodes
 
@@ -235,7 +238,12 @@ fn disconnectNode(inout cluster: ClusterState, survey: Survey, h: int) {
   if not optionsOf(cluster.cib).fencing { cluster.cib.nodes[h] := asFenced(node) }
   cluster :=
     if kindOf(node) == "remote"
-      then withDefect(cluster with { lostNodes: cluster.lostNodes + { h } }, node.name, ringNodes(cluster.cib), "start")
+      then withDefect(
+        cluster with { lostNodes: cluster.lostNodes + { h } },
+        node.name,
+        ringNodes(cluster.cib),
+        taskStart
+      )
     else cluster
 }
 
@@ -274,7 +282,7 @@ fn monitorOf(
   h: int
 ): Job? = match first([one for one in historyAt(cluster, h).histories where one.name == name and runs(one.entries)]) {
   Some(history) => match last(
-    [o for o in history.entries where o.interval > 0 and not o.isLastFailure and o.expected != 7]
+    [o for o in history.entries where o.interval > 0 and not o.isLastFailure and o.expected != exitNotRunning]
   ) {
     Some(o) => Some(monitorOperation(history, o.interval, max(0, o.expected)))
     None => if history.type == "remote" then Some(monitorOperation(history, 30_000, 0)) else None
@@ -290,7 +298,7 @@ fn monitorOperation(of: History, interval: int, expected: int): Job =
     class: of.class,
     provider: of.provider,
     type: of.type,
-    task: "monitor",
+    task: taskMonitor,
     interval: interval,
     timeout: 0,
     expected: expected
@@ -305,7 +313,11 @@ fn failMonitor(cluster: ClusterState, name: text, h: int): ClusterState = match 
       withOperation(
         historyAt(cluster, h),
         job,
-        AgentResult(status: 0, code: if job.expected == 8 then 9 else 1, at: cluster.cib.now),
+        AgentResult(
+          status: statusDone,
+          code: if job.expected == exitPromoted then exitFailedPromoted else exitError,
+          at: cluster.cib.now
+        ),
         false
       )
     )
@@ -318,7 +330,7 @@ fn expiringResources(cluster: ClusterState, survey: Survey): set<text> =
     name
     for name, s in survey.services
     where s.expires
-      and (no d in cluster.defects: d.name == name and d.task == "stop")
+      and (no d in cluster.defects: d.name == name and d.task == taskStop)
       and exists n in cluster.cib.nodes: isUp(n) and exists f in n.failures: f.name == name
   }
 
@@ -345,5 +357,10 @@ fn asProbedAgain(own: NodeHistory, name: text): NodeHistory =
   }
 fn asProbe(o: OpHistoryEntry, active: bool): OpHistoryEntry =
   if o.interval == 0 and showsFailure(o)
-    then o with { task: "monitor", status: 0, code: if active then 0 else 7, expected: 7 }
+    then o with {
+      task: taskMonitor,
+      status: statusDone,
+      code: if active then exitOk else exitNotRunning,
+      expected: exitNotRunning
+    }
   else o

@@ -3,6 +3,7 @@
 /// `work` is the scheduler's state after a run. `r` is an index into its resources, and `h` or `host` an index into its nodes.
 
 use policy/cib: Cib, Order
+use policy/ocf: taskPromote, taskStart
 use policy/unpack/failures: reachedThreshold, historyOn, onFailOf
 use policy/assign/node-scores: reasonsOf
 use policy/unpack/resources: cloneMax, promotedMax
@@ -244,8 +245,8 @@ fn prerequisitesOf(work: SchedulerState, goal: Goal, r: int): list<Goal> {
     }
   }
   for o in ordersBefore(work, r) {
-    if goal.needsPromotion or o.nextTask == "start" {
-      all := all + goalsOf(work.cib, o.first, o.firstTask == "promote")
+    if goal.needsPromotion or o.nextTask == taskStart {
+      all := all + goalsOf(work.cib, o.first, o.firstTask == taskPromote)
     }
   }
   return [g for g in all where g != goal]
@@ -262,7 +263,7 @@ fn ordersBefore(work: SchedulerState, r: int): list<Order> {
       _ => ignore "the constraint does not order this resource"
     }
   }
-  return [o for o in all where o.kind == Mandatory and { o.firstTask, o.nextTask } subset { "start", "promote" }]
+  return [o for o in all where o.kind == Mandatory and { o.firstTask, o.nextTask } subset { taskStart, taskPromote }]
 }
 
 /// The members that precede the resource in its group, and the containers in which it runs.

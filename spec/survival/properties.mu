@@ -1,5 +1,6 @@
 /// The properties that a cluster should satisfy under any fault. Each kind of `Violation` is one way to break them.
 
+use policy/ocf: taskStart
 use cluster/steps: StepCommand
 use policy/unpack/options: optionsOf, lacksFenceDevice
 use survival/faults: Event, isRepair
@@ -127,7 +128,7 @@ fn disturbances(was: ReactionResult, event: Event, now: ReactionResult): list<Vi
       let new = now.survey.services[c.name]
       if c.host in old.hosts and not old.auxiliary and new.hosts != {} {
         let stays = c.host in new.hosts and (c.host in old.promotedHosts) == (c.host in new.promotedHosts)
-        if stays and event == FailuresExpire and exists d in now.cluster.defects: d.task == "start" {
+        if stays and event == FailuresExpire and exists d in now.cluster.defects: d.task == taskStart {
           all := all + { Flaps(name: c.name) }
         } else if isBystander(was.survey, event, c, stays) {
           all := all + { if stays then Restarted(name: c.name) else Moved(name: c.name) }

@@ -1,6 +1,8 @@
 /// One transition of a cluster: the scheduler's plan, and the result of executing it. Every action succeeds unless an injected fault
 /// affects it.
 
+use policy/ocf: exitError, exitOk, statusDone, taskDemote, taskMigrateFrom, taskMigrateTo, taskNotify, taskReloadAgent,
+  taskStart, taskStop
 use cluster/outcomes: historyOf, isActionEntry, withReloadDue, AgentResult, Job, NodeHistory, withAgentResult,
   withPendingOperation, withFailuresCleared, withoutHistory, isProbe, nodeHistoryOf, runs, sorted, withoutMonitor
 use cluster/peers: asFenced, asOnline, withNodeHistory
@@ -71,7 +73,7 @@ fn withGuestFencing(work: SchedulerState, id: int, step: Step): Step {
 /// Whether an action changes the state of the cluster.
 fn changesState(action: StepCommand): bool = match action {
   PseudoAction => false
-  RunOperation(_, job) => job.task != "notify"
+  RunOperation(_, job) => job.task != taskNotify
   _ => true
 }
 
@@ -128,15 +130,15 @@ fn applyAction(inout result: TransitionResult, action: StepCommand, survey: Surv
       if defect in cluster.defects {
         result.cluster := applyFailure(cluster, h, known, survey)
         result.failed := result.failed + { defect }
-      } else if job.task != "migrate_to" {
+      } else if job.task != taskMigrateTo {
         result.cluster := applySuccess(cluster, h, known, survey)
         // A running instance has whatever promotion score its agent gives it.
-        if job.task == "reload-agent" {
+        if job.task == taskReloadAgent {
           for n in indices(
             cluster.cib.nodes
           ) { result.cluster.cib.nodes[n].promotions := cluster.cib.nodes[n].promotions }
         }
-        if job.task == "migrate_from" and job.name in result.reloadsDue {
+        if job.task == taskMigrateFrom and job.name in result.reloadsDue {
           result.cluster := storeHistory(result.cluster, h, withReloadDue(historyAt(result.cluster, h), known))
         }
       } else if isReloadDue(historyOf(sorted(historyAt(cluster, h)), known)) {
@@ -161,7 +163,7 @@ fn applyAction(inout result: TransitionResult, action: StepCommand, survey: Surv
 }
 
 /// The task under which an operation is recorded. A live migration and a reload leave the same state as a start.
-fn taskOf(job: Job): text = if job.task == "migrate_from" or job.task == "reload-agent" then "start" else job.task
+fn taskOf(job: Job): text = if job.task == taskMigrateFrom or job.task == taskReloadAgent then taskStart else job.task
 
 /// The instances that were stopped or demoted. A live migration does not count as an interruption.
 fn interrupted(done: list<StepCommand>): set<ResourceOnNode> {
@@ -169,9 +171,9 @@ fn interrupted(done: list<StepCommand>): set<ResourceOnNode> {
   var migrated: set<ResourceOnNode> = {}
   for action in done {
     match action {
-      RunOperation(h, job) where job.task == "stop" or job.task == "demote" => stoppedOrDemoted :=
+      RunOperation(h, job) where job.task == taskStop or job.task == taskDemote => stoppedOrDemoted :=
         stoppedOrDemoted + { ResourceOnNode(name: job.name, host: h) }
-      RunOperation(h, job) where job.task == "migrate_to" => migrated :=
+      RunOperation(h, job) where job.task == taskMigrateTo => migrated :=
         migrated + { ResourceOnNode(name: job.name, host: h) }
       _ => ignore "the action interrupts no resource"
     }
@@ -233,10 +235,10 @@ fn applySuccess(given: ClusterState, h: int, job: Job, survey: Survey): ClusterS
   let found =
     isProbe(job)
       and exists one in history.histories: one.name == job.name and one.number == job.number and runs(one.entries)
-  let ending = AgentResult(status: 0, code: if found then 0 else job.expected, at: given.cib.now)
+  let ending = AgentResult(status: statusDone, code: if found then exitOk else job.expected, at: given.cib.now)
   let cluster = storeHistory(given, h, withOperation(keepingReload(history, job), job, ending, true))
-  if job.task == "stop" { return withdrawPromotionScore(cluster, h, job) }
-  if job.task != "start" { return cluster }
+  if job.task == taskStop { return withdrawPromotionScore(cluster, h, job) }
+  if job.task != taskStart { return cluster }
   if job.type == "remote" { return connectRemote(cluster, job.name) }
   return match get(survey.services, job.name) {
     Some(s) where s.promotable => setPromotionScore(cluster, h, job)
@@ -251,7 +253,7 @@ fn isReloadDue(history: History): bool =
 /// A demotion replaces a reload in its transition, and replaces the entry that showed the change. The reload is still due afterwards.
 fn keepingReload(own: NodeHistory, job: Job): NodeHistory {
   let history = historyOf(own, job)
-  if job.task != "demote" or no o in history.entries: isActionEntry(o) and o.parameters == Reloadable {
+  if job.task != taskDemote or no o in history.entries: isActionEntry(o) and o.parameters == Reloadable {
     return own
   }
   return withReloadDue(own, job)
@@ -299,8 +301,13 @@ fn setPromotionScore(inout cluster: ClusterState, h: int, job: Job) {
 /// attempts are recorded at once. Without a threshold they are not counted, so that the state repeats.
 fn applyFailure(cluster: ClusterState, h: int, job: Job, survey: Survey): ClusterState {
   let fatal =
-    job.task == "stop" or boolValue(merged(cluster.cib.settings, emptyContext), "start-failure-is-fatal", true)
-  let history = withOperation(historyAt(cluster, h), job, AgentResult(status: 0, code: 1, at: cluster.cib.now), fatal)
+    job.task == taskStop or boolValue(merged(cluster.cib.settings, emptyContext), "start-failure-is-fatal", true)
+  let history = withOperation(
+    historyAt(cluster, h),
+    job,
+    AgentResult(status: statusDone, code: exitError, at: cluster.cib.now),
+    fatal
+  )
   return storeHistory(
     cluster,
     h,

@@ -1,6 +1,7 @@
 /// The summary of a scheduler run: where each resource is active, and which resources are not running. `muster check CIB.xml` stores
 /// these summaries while it explores sequences of failures. Nodes (`h`) and resources (`r`) are indices into the scheduler's state.
 
+use policy/ocf: taskMonitor
 use policy/unpack/failures: failureTimeoutOf
 use policy/unpack/options: lacksFenceDevice
 use policy/scores: infinity
@@ -84,7 +85,7 @@ fn serviceOf(work: SchedulerState, r: int): Service {
     expires: failureTimeoutOf(work, r) > 0,
     failuresMatter: threshold > 0
       or exists o in resource.operations:
-        o.name == "monitor" and textValue(o.values, "on-fail", "restart") != "restart",
+        o.name == taskMonitor and textValue(o.values, "on-fail", "restart") != "restart",
     hosts: {},
     promotedHosts: {}
   )

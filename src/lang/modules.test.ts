@@ -235,3 +235,11 @@ model M { nodes left: 1 of As  nodes right: 1 of Bs }`
 test('a variant cannot be serialised as None', () => {
   expect(errorsOf({ a: 'type T = A | B as "None"' }).join()).toContain('"None" cannot be the serialised name of `B`')
 })
+
+test('a constant may use an imported one', () => {
+  const program = programOf({
+    a: 'use b: two  const four: int = 2 * two  machine A { state { n: int = four } }',
+    b: 'const two: int = 2',
+  })
+  expect(loadGenerated(program).get('A')?.initial({ self: 1, config: {} })).toMatchObject({ n: 4 })
+})

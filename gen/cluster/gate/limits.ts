@@ -30,6 +30,7 @@ import {
   TicketShape,
 } from '../../policy/cib.ts'
 import { type Opposites, OppositesShape, oppositesIn, unownedIn } from '../../policy/constraints/unowned.ts'
+import { taskDemote, taskMonitor, taskStop } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import { promoted, started, stopped } from '../../policy/state.ts'
 import { attributesOf } from '../../policy/unpack/nodes.ts'
@@ -60,7 +61,7 @@ const { int, itemAt, max, min, range, valueAt } = partialOps(file)
  * - `recoverable`: the highest role that `no-quorum-policy` lets a partition without quorum recover.
  * - `ignoredFailures`: the operations with `on-fail=ignore`.
  * - `locations`, `tickets`, `unowned`, `opposites`: the constraints on the resource and on its parents.
- * (spec/cluster/gate/limits.mu:20)
+ * (spec/cluster/gate/limits.mu:21)
  */
 export type Limits = Rec & {
   readonly numbers: SortedSet<number | null>
@@ -115,18 +116,18 @@ const Limits$ = maker<Limits>(
   'opposites',
 )
 
-/** The limits of a configured primitive. (spec/cluster/gate/limits.mu:37) */
+/** The limits of a configured primitive. (spec/cluster/gate/limits.mu:38) */
 export function limitsOf(cib: Cib, name2: string): Limits {
   const family = lineage(
     cib,
     min(
-      new List<number>(indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '38:74').name === name2)),
-      '38:29',
+      new List<number>(indices(cib.resources).items.filter(e => itemAt(cib.resources, e, '39:74').name === name2)),
+      '39:29',
     ),
   )
-  const entry = itemAt(cib.resources, max(family, '39:29'), '39:15')
-  const top = itemAt(cib.resources, min(family, '40:27'), '40:13')
-  const clone = metaAttributes(cib, setOf<number>([min(family, '41:37')]))
+  const entry = itemAt(cib.resources, max(family, '40:29'), '40:15')
+  const top = itemAt(cib.resources, min(family, '41:27'), '41:13')
+  const clone = metaAttributes(cib, setOf<number>([min(family, '42:37')]))
   const instances: number = top.sort === 'Clone' ? Math.max(0, scoreValue(clone, 'clone-max', size(cib.nodes))) : 1
   const isUnique = top.sort === 'Clone' && isGloballyUnique(cib, top, clone)
   const isPromotable = top.sort === 'Clone' && boolValue(clone, 'promotable', false)
@@ -135,7 +136,7 @@ export function limitsOf(cib: Cib, name2: string): Limits {
   const fencing = isFencingEnabled(cib)
   return Limits$({
     numbers: isUnique
-      ? setOf<number | null>(range(0, int(instances - 1, '49:56'), '49:50').items.map(i => i))
+      ? setOf<number | null>(range(0, int(instances - 1, '50:56'), '50:50').items.map(i => i))
       : setOf<number | null>([null]),
     most: mapOf<number, number>(
       [
@@ -150,12 +151,12 @@ export function limitsOf(cib: Cib, name2: string): Limits {
       !has(meta, '#container') &&
       !(fencing && among<string>(requires, 'quorum', 'nothing')),
     fencing,
-    fencesAfterStop: fencing && subset(onFailValues(cib, entry, 'stop'), setOf<string>(['', 'fence'])),
+    fencesAfterStop: fencing && subset(onFailValues(cib, entry, taskStop), setOf<string>(['', 'fence'])),
     needsQuorum: requires !== 'nothing' && quorumPolicyOf(cib) !== 'ignore',
     recoverable: recoverableRole(cib),
     probes: boolValue(merged(cib.settings, emptyContext), 'enable-startup-probes', true),
     ignoredFailures: setOf<string>(
-      List.of<string>('monitor', 'demote', 'stop').items.filter(
+      List.of<string>(taskMonitor, taskDemote, taskStop).items.filter(
         task => meets(onFailValues(cib, entry, task), setOf<string>(['ignore', 'nothing']))
       ),
     ),
@@ -166,40 +167,40 @@ export function limitsOf(cib: Cib, name2: string): Limits {
   })
 }
 
-/** spec/cluster/gate/limits.mu:75 */
+/** spec/cluster/gate/limits.mu:76 */
 export function isFencingEnabled(cib: Cib): boolean {
   const options = merged(cib.settings, emptyContext)
   return boolValue(options, 'fencing-enabled', boolValue(options, 'stonith-enabled', true))
 }
 
-/** spec/cluster/gate/limits.mu:80 */
+/** spec/cluster/gate/limits.mu:81 */
 export function quorumPolicyOf(cib: Cib): string {
   return textValue(merged(cib.settings, emptyContext), 'no-quorum-policy', 'stop')
 }
 
-/** spec/cluster/gate/limits.mu:81 */
+/** spec/cluster/gate/limits.mu:82 */
 export function recoverableRole(cib: Cib): number {
   return get(mapOf<string, number>([['freeze', promoted], ['demote', started]]), quorumPolicyOf(cib)) ?? stopped
 }
 
-/** spec/cluster/gate/limits.mu:83 */
+/** spec/cluster/gate/limits.mu:84 */
 export function contextOf(entry: ResourceEntry): About {
   return alter(emptyContext, { class: entry.class, provider: entry.provider, type: entry.type })
 }
 
-/** The meta-attributes of the innermost of these nested resources. (spec/cluster/gate/limits.mu:87) */
+/** The meta-attributes of the innermost of these nested resources. (spec/cluster/gate/limits.mu:88) */
 export function metaAttributes(cib: Cib, family: SortedSet<number>): SortedMap<string, Value> {
-  const context = contextOf(itemAt(cib.resources, max(family, '88:41'), '88:27'))
+  const context = contextOf(itemAt(cib.resources, max(family, '89:41'), '89:27'))
   let all: SortedMap<string, Value> = merged(cib.resourceDefaults, context)
   for (const e of family.items) {
-    all = merge(all, merged(itemAt(cib.resources, e, '90:41').meta, context))
+    all = merge(all, merged(itemAt(cib.resources, e, '91:41').meta, context))
   }
   return all
 }
 
 /**
  * The values of `on-fail` among the operations of one name. An empty text stands for the default.
- * (spec/cluster/gate/limits.mu:95)
+ * (spec/cluster/gate/limits.mu:96)
  */
 export function onFailValues(cib: Cib, entry: ResourceEntry, task: string): SortedSet<string> {
   const context = alter(contextOf(entry), { operation: task })
@@ -209,10 +210,10 @@ export function onFailValues(cib: Cib, entry: ResourceEntry, task: string): Sort
       o => textValue(merge(merged(o.blocks, context), o.values), 'on-fail', usual)
     ),
   )
-  return size(own) === 0 || task === 'monitor' ? union(own, setOf<string>([usual])) : own
+  return size(own) === 0 || task === taskMonitor ? union(own, setOf<string>([usual])) : own
 }
 
-/** spec/cluster/gate/limits.mu:106 */
+/** spec/cluster/gate/limits.mu:107 */
 export function locationsOn(cib: Cib, family: SortedSet<number>): List<Location> {
   let all: List<Location> = List.of<Location>()
   for (const constraint of cib.constraints.items) {
@@ -234,7 +235,7 @@ export function locationsOn(cib: Cib, family: SortedSet<number>): List<Location>
 
 /**
  * The score that a location gives a node in every role, if it applies there.
- * (spec/cluster/gate/limits.mu:115)
+ * (spec/cluster/gate/limits.mu:116)
  */
 export function scoreOn(l: Location, node: NodeEntry): number | null {
   const attributes = attributesOf(node)
@@ -243,25 +244,25 @@ export function scoreOn(l: Location, node: NodeEntry): number | null {
   }
   const name2 = l.attribute
   if (name2 === null) return l.score
-  return has(attributes, name2) ? valueAt(attributes, name2, '120:46').score : null
+  return has(attributes, name2) ? valueAt(attributes, name2, '121:46').score : null
 }
 
 /**
  * Whether `resource-discovery=exclusive` confines the resource to other nodes.
- * (spec/cluster/gate/limits.mu:125)
+ * (spec/cluster/gate/limits.mu:126)
  */
 export function isConfinedElsewhere(limits: Limits, node: NodeEntry): boolean {
   const exclusive = new List<Location>(limits.locations.items.filter(l => l.discovery === 'exclusive'))
   return size(exclusive) !== 0 && exclusive.items.every(l2 => scoreOn(l2, node) === null)
 }
 
-/** spec/cluster/gate/limits.mu:130 */
+/** spec/cluster/gate/limits.mu:131 */
 export function isBannedFrom(limits: Limits, node: NodeEntry): boolean {
   return isConfinedElsewhere(limits, node) ||
     limits.locations.items.some(l => (scoreOn(l, node) ?? 0) <= negate(infinity))
 }
 
-/** spec/cluster/gate/limits.mu:133 */
+/** spec/cluster/gate/limits.mu:134 */
 export function isProbedOn(limits: Limits, node: NodeEntry): boolean {
   return limits.probes &&
     !isConfinedElsewhere(limits, node) &&

@@ -23,10 +23,22 @@ import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, type SortedSet, maker, mapOf, setOf } from '../../../src/core/value.ts'
 import { isFencingEnabled, limitsOf, recoverableRole } from '../../cluster/gate/limits.ts'
+import { isActionEntry, isMonitorEntry } from '../../cluster/history-entries.ts'
 import { type Cluster, satellitesOf } from '../../cluster/messages.ts'
-import { type Job, isActionEntry, isMonitorEntry, isProbe, nodeHistoryOf, outcomesOf } from '../../cluster/outcomes.ts'
+import { type Job, isProbe, nodeHistoryOf, outcomesOf } from '../../cluster/outcomes.ts'
 import { isClean, isOnline } from '../../cluster/peers.ts'
 import type { Cib, NodeEntry, Outcome } from '../../policy/cib.ts'
+import {
+  roleShownBy,
+  showsWorking,
+  statusDone,
+  statusPending,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskPromote,
+  taskStop,
+} from '../../policy/ocf.ts'
 import { promoted, started, stopped } from '../../policy/state.ts'
 import { isSatellite } from '../../policy/unpack/nodes.ts'
 import { boolValue, emptyContext, merged } from '../../policy/values.ts'
@@ -38,7 +50,7 @@ import { boolValue, emptyContext, merged } from '../../policy/values.ts'
 const file = 'spec/cluster/gate/memory.mu'
 const { itemAt, max, valueAt } = partialOps(file)
 
-/** Where an instance can run. `number` is set for a globally unique clone. (spec/cluster/gate/memory.mu:13) */
+/** Where an instance can run. `number` is set for a globally unique clone. (spec/cluster/gate/memory.mu:15) */
 export type Slot = Rec & { readonly node: NodeId; readonly number: number | null }
 
 /**
@@ -48,7 +60,7 @@ export type Slot = Rec & { readonly node: NodeId; readonly number: number | null
  * - `erased`: the nodes whose history showed the resource as stopped, and was deleted in this transition.
  * - `held`: without quorum, the roles that this partition had when the transition began.
  * - `newcomers`: without quorum, the satellites, and the members whose daemon has never had it.
- * (spec/cluster/gate/memory.mu:21)
+ * (spec/cluster/gate/memory.mu:23)
  */
 export type GateMemory = Rec & {
   readonly unverified: SortedMap<string, SortedSet<Slot>>
@@ -94,7 +106,7 @@ export const emptyMemory: GateMemory = GateMemory$({
 
 /**
  * Whether a node is absent and has neither shut down nor been fenced, unless the configuration trusts such a node.
- * (spec/cluster/gate/memory.mu:30)
+ * (spec/cluster/gate/memory.mu:32)
  */
 export function isUnaccountedFor(cib: Cib, node: NodeEntry): boolean {
   return !isOnline(node) &&
@@ -103,14 +115,16 @@ export function isUnaccountedFor(cib: Cib, node: NodeEntry): boolean {
     (node.peer !== null || boolValue(merged(cib.settings, emptyContext), 'startup-fencing', true))
 }
 
-/** spec/cluster/gate/memory.mu:36 */
+/** spec/cluster/gate/memory.mu:38 */
 export function pendingMigrationTarget(entries: List<Outcome>): string | null {
   return first(
-    new List<string>(entries.items.filter(o => o.task === 'migrate_to' && o.status === -1).map(o => o.target ?? '')),
+    new List<string>(
+      entries.items.filter(o => o.task === taskMigrateTo && o.status === statusPending).map(o => o.target ?? ''),
+    ),
   )
 }
 
-/** On a new ring, the `doubted` resources may have arrived at any member. (spec/cluster/gate/memory.mu:40) */
+/** On a new ring, the `doubted` resources may have arrived at any member. (spec/cluster/gate/memory.mu:42) */
 export function rememberDoubts(
   memory: GateMemory,
   cib: Cib,
@@ -137,18 +151,18 @@ export function rememberDoubts(
 
 /**
  * Notes the beginning of an operation that takes effect on `target`. A probe, a stop or the second half of a migration will show the
- * truth there, provided that nothing can arrive any more. (spec/cluster/gate/memory.mu:54)
+ * truth there, provided that nothing can arrive any more. (spec/cluster/gate/memory.mu:56)
  */
 export function rememberOperation(memory: GateMemory, cluster: Cluster, job: Job, target: NodeId): GateMemory {
   let memory2: GateMemory = memory
   const slot = Slot$({ node: target, number: job.number })
   const slots = get(memory2.unverified, job.name) ?? emptySet<Slot>()
-  if (job.task === 'migrate_to') {
+  if (job.task === taskMigrateTo) {
     const key = job.name
     memory2 = alter(memory2, { unverified: put(memory2.unverified, key, union(slots, setOf<Slot>([slot]))) })
   }
   if (has(slots, slot) &&
-    (isProbe(job) || among<string>(job.task, 'stop', 'migrate_from')) &&
+    (isProbe(job) || among<string>(job.task, taskStop, taskMigrateFrom)) &&
     !mayStillArrive(cluster, job, target)) {
     memory2 = alter(memory2, {
       unverified: size(slots) === 1
@@ -159,9 +173,9 @@ export function rememberOperation(memory: GateMemory, cluster: Cluster, job: Job
   return memory2
 }
 
-/** spec/cluster/gate/memory.mu:66 */
+/** spec/cluster/gate/memory.mu:68 */
 export function mayStillArrive(cluster: Cluster, job: Job, target: NodeId): boolean {
-  const name2 = itemAt(cluster.cib.nodes, valueAt(cluster.hosts, target, '67:37'), '67:19').name
+  const name2 = itemAt(cluster.cib.nodes, valueAt(cluster.hosts, target, '69:37'), '69:19').name
   return cluster.cib.nodes.items.some(
     source => isOnline(source)
       ? pendingMigrationTarget(outcomesOf(nodeHistoryOf(source), job)) === name2
@@ -169,14 +183,14 @@ export function mayStillArrive(cluster: Cluster, job: Job, target: NodeId): bool
   )
 }
 
-/** Whether a partition lacks quorum, and may still recover resources. (spec/cluster/gate/memory.mu:75) */
+/** Whether a partition lacks quorum, and may still recover resources. (spec/cluster/gate/memory.mu:77) */
 export function recoversWithoutQuorum(cib: Cib): boolean {
   return !cib.quorate && recoverableRole(cib) > stopped
 }
 
 /**
  * Notes the beginning of a transition. `neverQuorate` are the members whose daemon has never had quorum.
- * (spec/cluster/gate/memory.mu:78)
+ * (spec/cluster/gate/memory.mu:80)
  */
 export function rememberTransition(memory: GateMemory, cluster: Cluster, neverQuorate: SortedSet<NodeId>): GateMemory {
   let memory2: GateMemory = memory
@@ -185,11 +199,11 @@ export function rememberTransition(memory: GateMemory, cluster: Cluster, neverQu
     return memory2
   }
   memory2 = alter(memory2, { newcomers: union(neverQuorate, satellitesOf(cluster)) })
-  for (const [n2, h2] of pairs(keepPairs(cluster.hosts, (n, h) => isOnline(itemAt(cluster.cib.nodes, h, '82:63'))))) {
-    for (const history of nodeHistoryOf(itemAt(cluster.cib.nodes, h2, '83:34')).histories.items) {
+  for (const [n2, h2] of pairs(keepPairs(cluster.hosts, (n, h) => isOnline(itemAt(cluster.cib.nodes, h, '84:63'))))) {
+    for (const history of nodeHistoryOf(itemAt(cluster.cib.nodes, h2, '85:34')).histories.items) {
       const role = max(
         concat(List.of<number>(stopped), new List<number>(history.outcomes.items.map(o => provenRole(o)))),
-        '84:18',
+        '86:18',
       )
       if (role > stopped) {
         const key = history.name
@@ -211,20 +225,17 @@ export function rememberTransition(memory: GateMemory, cluster: Cluster, neverQu
 
 /**
  * The role that an entry shows its node to have had, or to have been admitted to. A failed probe shows none.
- * (spec/cluster/gate/memory.mu:94)
+ * (spec/cluster/gate/memory.mu:96)
  */
 export function provenRole(o: Outcome): number {
-  return !isActionEntry(o) && !isMonitorEntry(o) || o.task === 'stop'
+  return !isActionEntry(o) && !isMonitorEntry(o) || o.task === taskStop
     ? stopped
-    : o.task !== 'monitor'
-        ? o.task === 'promote' ? promoted : started
-        : o.status !== 0
-            ? stopped
-            : get(mapOf<number, number>([[0, started], [190, started], [8, promoted], [191, promoted]]), o.code) ??
-                stopped
+    : o.task !== taskMonitor
+        ? o.task === taskPromote ? promoted : started
+        : o.status !== statusDone ? stopped : showsWorking(o.code) ? roleShownBy(o.code) : stopped
 }
 
-/** spec/cluster/gate/memory.mu:100 */
+/** spec/cluster/gate/memory.mu:103 */
 export function holdersOf(
   memory: GateMemory,
   name2: string,

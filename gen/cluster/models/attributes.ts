@@ -34,6 +34,7 @@ import {
   ScoreRequestedShape,
 } from '../../cluster/properties.ts'
 import type { NodeEntry, Promotion } from '../../policy/cib.ts'
+import { taskPromote, taskStart } from '../../policy/ocf.ts'
 
 /**
  * Transient node attributes under the controller: promotion scores across restarts and fencing, dampening, and notifications.
@@ -42,10 +43,10 @@ import type { NodeEntry, Promotion } from '../../policy/cib.ts'
 const file = 'spec/cluster/models/attributes.mu'
 const { int } = partialOps(file)
 
-/** spec/cluster/models/attributes.mu:19 */
+/** spec/cluster/models/attributes.mu:20 */
 export type SetScore = Rec & { readonly kind: 'SetScore'; readonly node: NodeId }
 
-/** spec/cluster/models/attributes.mu:20 */
+/** spec/cluster/models/attributes.mu:21 */
 export type SetPing = Rec & { readonly kind: 'SetPing'; readonly private: boolean }
 
 export const SetScoreShape: RecordShape = {
@@ -70,7 +71,7 @@ const UpdateAttribute$ = maker<UpdateAttribute>('kind', 'id', 'update')
 const ScoreRequested$ = maker<ScoreRequested>('kind', 'resource', 'machine')
 const Promotion$ = maker<Promotion>('name', 'number', 'score')
 
-/** spec/cluster/models/attributes.mu:22 */
+/** spec/cluster/models/attributes.mu:23 */
 export function unscored(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -79,7 +80,7 @@ export function unscored(given2: Cluster): Cluster {
   })
 }
 
-/** spec/cluster/models/attributes.mu:25 */
+/** spec/cluster/models/attributes.mu:26 */
 export function one(): AttributeValue {
   return AttributeValue$({ exact: '1', parsed: valueOne, promotion: null, health: false })
 }
@@ -135,18 +136,18 @@ function react(name: string): Reaction<AttributeCallsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/attributes.mu:48 */
+/** spec/cluster/models/attributes.mu:49 */
 function onAttributeUpdated(x: AttributeCallsWork): void {
   const { state } = x
-  state.answers = x.wrote(1, int(state.answers + 1, '48:36'))
+  state.answers = x.wrote(1, int(state.answers + 1, '49:36'))
 }
 
-/** spec/cluster/models/attributes.mu:49 */
+/** spec/cluster/models/attributes.mu:50 */
 function onSetScore(x: AttributeCallsWork, { node }: SetScore): void {
   score(x, node)
 }
 
-/** spec/cluster/models/attributes.mu:50 */
+/** spec/cluster/models/attributes.mu:51 */
 function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void {
   const { self } = x
   update(
@@ -161,13 +162,13 @@ function onSetPing(x: AttributeCallsWork, { private: private2 }: SetPing): void 
   )
 }
 
-/** spec/cluster/models/attributes.mu:53 */
+/** spec/cluster/models/attributes.mu:54 */
 function onRun(x: AttributeCallsWork, { job }: Run): void {
   const { config, self, state } = x
-  if (x.asked(2, job.task === 'promote')) {
+  if (x.asked(2, job.task === taskPromote)) {
     x.emit(PromotedByScore$({ kind: 'PromotedByScore', resource: job.name }))
   }
-  if (x.asked(3, job.task === 'start' && config.atStart)) {
+  if (x.asked(3, job.task === taskStart && config.atStart)) {
     score(x, self)
   }
   if (!x.asked(4, job.notifies !== null)) return x.refuse(4) // the operation is not a post-notification
@@ -178,7 +179,7 @@ function onRun(x: AttributeCallsWork, { job }: Run): void {
   } else {}
 }
 
-/** spec/cluster/models/attributes.mu:59 */
+/** spec/cluster/models/attributes.mu:60 */
 function onAnnounced(x: AttributeCallsWork, { word: msg }: Announced): void {
   const { state } = x
   if (!x.asked(7, msg.kind === 'Fenced')) return x.refuse(7) // the input does not report a fenced node
@@ -189,14 +190,14 @@ function onAnnounced(x: AttributeCallsWork, { word: msg }: Announced): void {
   } else {}
 }
 
-/** spec/cluster/models/attributes.mu:39 */
+/** spec/cluster/models/attributes.mu:40 */
 function update(x: AttributeCallsWork, given2: AttributeUpdate): void {
   const { state } = x
-  state.calls = x.wrote(0, int(state.calls + 1, '40:14'))
+  state.calls = x.wrote(0, int(state.calls + 1, '41:14'))
   x.emit(UpdateAttribute$({ kind: 'UpdateAttribute', id: state.calls, update: given2 }))
 }
 
-/** spec/cluster/models/attributes.mu:43 */
+/** spec/cluster/models/attributes.mu:44 */
 function score(x: AttributeCallsWork, node: NodeId): void {
   x.emit(ScoreRequested$({ kind: 'ScoreRequested', resource: 'web', machine: node }))
   const value = alter(one(), { promotion: Promotion$({ name: 'web', number: null, score: 1 }) })
@@ -223,16 +224,16 @@ const settings: Settings<AttributeCallsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 40, column: 5, text: 'calls := calls + 1', field: 'calls' },
-  /* 1 */ { kind: 'assign', file, line: 48, column: 25, text: 'answers := answers + 1', field: 'answers' },
-  /* 2 */ { kind: 'if', file, line: 54, column: 8, text: 'job.task == "promote"' },
-  /* 3 */ { kind: 'if', file, line: 55, column: 8, text: 'job.task == "start" and config.atStart' },
-  /* 4 */ { kind: 'when', file, line: 56, column: 10, text: 'job.notifies is Some(key) and key.qualifier == "post"', reason: 'the operation is not a post-notification' },
-  /* 5 */ { kind: 'when', file, line: 56, column: 40, text: 'key.qualifier == "post"', reason: 'the operation is not a post-notification' },
-  /* 6 */ { kind: 'assign', file, line: 57, column: 5, text: 'notified := true', field: 'notified' },
-  /* 7 */ { kind: 'when', file, line: 60, column: 10, text: 'msg is Fenced(node, done, _) and done', reason: 'the input does not report a fenced node' },
-  /* 8 */ { kind: 'when', file, line: 60, column: 43, text: 'done', reason: 'the input does not report a fenced node' },
-  /* 9 */ { kind: 'assign', file, line: 61, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
+  /* 0 */ { kind: 'assign', file, line: 41, column: 5, text: 'calls := calls + 1', field: 'calls' },
+  /* 1 */ { kind: 'assign', file, line: 49, column: 25, text: 'answers := answers + 1', field: 'answers' },
+  /* 2 */ { kind: 'if', file, line: 55, column: 8, text: 'job.task == taskPromote' },
+  /* 3 */ { kind: 'if', file, line: 56, column: 8, text: 'job.task == taskStart and config.atStart' },
+  /* 4 */ { kind: 'when', file, line: 57, column: 10, text: 'job.notifies is Some(key) and key.qualifier == "post"', reason: 'the operation is not a post-notification' },
+  /* 5 */ { kind: 'when', file, line: 57, column: 40, text: 'key.qualifier == "post"', reason: 'the operation is not a post-notification' },
+  /* 6 */ { kind: 'assign', file, line: 58, column: 5, text: 'notified := true', field: 'notified' },
+  /* 7 */ { kind: 'when', file, line: 61, column: 10, text: 'msg is Fenced(node, done, _) and done', reason: 'the input does not report a fenced node' },
+  /* 8 */ { kind: 'when', file, line: 61, column: 43, text: 'done', reason: 'the input does not report a fenced node' },
+  /* 9 */ { kind: 'assign', file, line: 62, column: 5, text: 'fencedOnce := fencedOnce + { node }', field: 'fencedOnce' },
 ]
 
 const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
@@ -247,7 +248,7 @@ const rules: Rules<AttributeCallsConfig, AttributeCallsState> = {
   draft: (before, write) => produce<AttributeCallsState, Open<AttributeCallsState>>(before, write),
 }
 
-/** Simulates the agents' calls of `crm_master` and `attrd_updater`. (spec/cluster/models/attributes.mu:28) */
+/** Simulates the agents' calls of `crm_master` and `attrd_updater`. (spec/cluster/models/attributes.mu:29) */
 export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, {
   hears: AttributeUpdated | SetScore | SetPing | Run | Announced,
   emits: UpdateAttribute | ScoreRequested | PromotedByScore,
@@ -256,7 +257,7 @@ export const AttributeCalls: Machine<AttributeCallsConfig, AttributeCallsState, 
   kind: 'machine',
   name: 'AttributeCalls',
   module: 'cluster/models/attributes',
-  hash: 'c9f081a5a4169cf0d6cd1f9228c0a6195f3ef3583ec5e1833b922b6f2ebe9a1f',
+  hash: 'b2db1961d8c4306031ccb3a20759d2d625a87caaf42be085b96e73bbb1637a1b',
   config: settings.fields,
   phases: [],
   state: rules.state,

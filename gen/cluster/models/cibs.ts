@@ -17,6 +17,8 @@ import type {
   ResourceEntry,
   Ticket,
 } from '../../policy/cib.ts'
+import { taskMonitor, taskPromote, taskStart } from '../../policy/ocf.ts'
+import { promotableRoles, promoted, unknown_ } from '../../policy/state.ts'
 import type { Block, Rule, Value } from '../../policy/values.ts'
 
 /** Small CIBs for the controller's models. */
@@ -65,17 +67,17 @@ const Places$ = maker<Constraint>('kind', '_1')
 
 export const whenever: Rule = Known$({ kind: 'Known', holds: true })
 
-/** spec/cluster/models/cibs.mu:8 */
+/** spec/cluster/models/cibs.mu:10 */
 export function value(t: string, truth: boolean | null, ms: number | null): Value {
   return Value$({ text: t, truth, score: null, ms, number: null, thousandths: null })
 }
 
-/** spec/cluster/models/cibs.mu:10 */
+/** spec/cluster/models/cibs.mu:12 */
 export function set(values: SortedMap<string, Value>): List<Block> {
   return List.of<Block>(Block$({ rule: whenever, values }))
 }
 
-/** spec/cluster/models/cibs.mu:12 */
+/** spec/cluster/models/cibs.mu:14 */
 export function trialNode(name2: string): NodeEntry {
   return NodeEntry$({
     name: name2,
@@ -90,7 +92,7 @@ export function trialNode(name2: string): NodeEntry {
 
 /**
  * A CIB with one resource, `web`, that may run on any node. `watched` lists the intervals of its monitors.
- * (spec/cluster/models/cibs.mu:24)
+ * (spec/cluster/models/cibs.mu:26)
  */
 export function trial(names: List<string>, fencing: boolean, watched: List<number>): Cib {
   return Cib$({
@@ -117,9 +119,9 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
         operations: new List<Operation>(
           watched.items.map(
             i => Operation$({
-              name: 'monitor',
+              name: taskMonitor,
               interval: i,
-              role: 0,
+              role: unknown_,
               values: emptyMap<string, Value>(),
               blocks: List.of<Block>(),
             })
@@ -132,7 +134,7 @@ export function trial(names: List<string>, fencing: boolean, watched: List<numbe
   })
 }
 
-/** spec/cluster/models/cibs.mu:51 */
+/** spec/cluster/models/cibs.mu:53 */
 export function cluster(fencing: boolean, watched: List<number>): Cluster {
   return Cluster$({
     source: '',
@@ -141,7 +143,7 @@ export function cluster(fencing: boolean, watched: List<number>): Cluster {
   })
 }
 
-/** The fenced cluster with one, two or three nodes. (spec/cluster/models/cibs.mu:55) */
+/** The fenced cluster with one, two or three nodes. (spec/cluster/models/cibs.mu:57) */
 export function sized(count: number): Cluster {
   return Cluster$({
     source: '',
@@ -150,7 +152,7 @@ export function sized(count: number): Cluster {
   })
 }
 
-/** spec/cluster/models/cibs.mu:62 */
+/** spec/cluster/models/cibs.mu:64 */
 export function withOption(given2: Cluster, name2: string, on: boolean): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -161,15 +163,15 @@ export function withOption(given2: Cluster, name2: string, on: boolean): Cluster
 
 /**
  * A cluster without resources, in which only the configuration is left to explore.
- * (spec/cluster/models/cibs.mu:66)
+ * (spec/cluster/models/cibs.mu:68)
  */
 export function bare(count: number): Cluster {
   return alter(sized(count), { cib: alter(sized(count).cib, { resources: List.of<ResourceEntry>() }) })
 }
 
-/** `web` as a promotable clone, which every node may promote. (spec/cluster/models/cibs.mu:69) */
+/** `web` as a promotable clone, which every node may promote. (spec/cluster/models/cibs.mu:71) */
 export function promotable(given2: Cluster, notify: boolean): Cluster {
-  const web = itemAt(given2.cib.resources, 0, '70:13')
+  const web = itemAt(given2.cib.resources, 0, '72:13')
   const meta = set(mapOf<string, Value>([['promotable', value('', true, null)], ['notify', value('', notify, null)]]))
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -186,37 +188,37 @@ export function promotable(given2: Cluster, notify: boolean): Cluster {
   })
 }
 
-/** `web` depends on the ticket `shop`. (spec/cluster/models/cibs.mu:81) */
+/** `web` depends on the ticket `shop`. (spec/cluster/models/cibs.mu:83) */
 export function ticketed(given2: Cluster, loss: string): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
       constraints: List.of<Constraint>(
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: 0, loss }) }),
+        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: unknown_, loss }) }),
       ),
     }),
   })
 }
 
-/** `web` has a recurring monitor. (spec/cluster/models/cibs.mu:87) */
+/** `web` has a recurring monitor. (spec/cluster/models/cibs.mu:89) */
 export function monitored(given2: Cluster): Cluster {
   return alter(given2, { cib: alter(given2.cib, { resources: cluster(true, List.of<number>(1000)).cib.resources }) })
 }
 
-/** Sets a meta-attribute of `web`. (spec/cluster/models/cibs.mu:91) */
+/** Sets a meta-attribute of `web`. (spec/cluster/models/cibs.mu:93) */
 export function withResourceOption(given2: Cluster, name2: string, setting: Value): Cluster {
   let given3: Cluster = given2
   for (const r2 of indices(given3.cib.resources).items.filter(
-    r => itemAt(given3.cib.resources, r, '95:11').name === 'web'
+    r => itemAt(given3.cib.resources, r, '97:11').name === 'web'
   )) {
     given3 = alter(given3, {
       cib: alter(given3.cib, {
         resources: replaceAt(
           given3.cib.resources,
           r2,
-          alter(itemAt(given3.cib.resources, r2, '96:7'), {
-            meta: concat(set(mapOf<string, Value>([[name2, setting]])), itemAt(given3.cib.resources, r2, '96:63').meta),
+          alter(itemAt(given3.cib.resources, r2, '98:7'), {
+            meta: concat(set(mapOf<string, Value>([[name2, setting]])), itemAt(given3.cib.resources, r2, '98:63').meta),
           }),
-          '96:7',
+          '98:7',
         ),
       }),
     })
@@ -224,14 +226,14 @@ export function withResourceOption(given2: Cluster, name2: string, setting: Valu
   return given3
 }
 
-/** spec/cluster/models/cibs.mu:98 */
+/** spec/cluster/models/cibs.mu:100 */
 export function unmanaged(given2: Cluster): Cluster {
   return withResourceOption(given2, 'is-managed', value('false', false, null))
 }
 
 /**
  * `web` has other parameters. The meta-attribute `definition` labels them (see `cluster/disruptions`).
- * (spec/cluster/models/cibs.mu:100)
+ * (spec/cluster/models/cibs.mu:102)
  */
 export function redefined(given2: Cluster, label: string): Cluster {
   return withResourceOption(given2, 'definition', value(label, null, null))
@@ -239,20 +241,20 @@ export function redefined(given2: Cluster, label: string): Cluster {
 
 /**
  * Adds the resource `address`, which starts after the promotion of the clone.
- * (spec/cluster/models/cibs.mu:103)
+ * (spec/cluster/models/cibs.mu:105)
  */
 export function withAddress(given2: Cluster): Cluster {
-  return withAddressAfter(given2, 'promote')
+  return withAddressAfter(given2, taskPromote)
 }
 
-/** spec/cluster/models/cibs.mu:104 */
+/** spec/cluster/models/cibs.mu:106 */
 export function withAddressAfter(given2: Cluster, task: string): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
     cib: alter(given3.cib, {
       resources: append(
         given3.cib.resources,
-        alter(itemAt(cluster(true, List.of<number>()).cib.resources, 0, '105:54'), { name: 'address' }),
+        alter(itemAt(cluster(true, List.of<number>()).cib.resources, 0, '107:54'), { name: 'address' }),
       ),
     }),
   })
@@ -261,7 +263,7 @@ export function withAddressAfter(given2: Cluster, task: string): Cluster {
     first: 0,
     firstTask: task,
     next: size(given3.cib.resources) - 1,
-    nextTask: 'start',
+    nextTask: taskStart,
     strength: 'Mandatory',
     symmetrical: null,
     requireAll: true,
@@ -272,18 +274,18 @@ export function withAddressAfter(given2: Cluster, task: string): Cluster {
   return given3
 }
 
-/** Adds an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:120) */
+/** Adds an unrelated resource whose start never ends. (spec/cluster/models/cibs.mu:122) */
 export function withStuck(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
-      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '122:66'), { name: 'stuck' })),
+      resources: append(given2.cib.resources, alter(itemAt(given2.cib.resources, 0, '124:66'), { name: 'stuck' })),
     }),
   })
 }
 
-/** spec/cluster/models/cibs.mu:125 */
+/** spec/cluster/models/cibs.mu:127 */
 export function withDisabled(given2: Cluster, device: string): Cluster {
-  const entry = alter(itemAt(given2.cib.resources, 0, '126:15'), {
+  const entry = alter(itemAt(given2.cib.resources, 0, '128:15'), {
     name: device,
     class: 'stonith',
     meta: set(mapOf<string, Value>([['target-role', value('stopped', null, null)]])),
@@ -291,7 +293,7 @@ export function withDisabled(given2: Cluster, device: string): Cluster {
   return alter(given2, { cib: alter(given2.cib, { resources: append(given2.cib.resources, entry) }) })
 }
 
-/** Every resource requires unfencing. (spec/cluster/models/cibs.mu:135) */
+/** Every resource requires unfencing. (spec/cluster/models/cibs.mu:137) */
 export function requiringUnfencing(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -302,7 +304,7 @@ export function requiringUnfencing(given2: Cluster): Cluster {
   return given3
 }
 
-/** spec/cluster/models/cibs.mu:139 */
+/** spec/cluster/models/cibs.mu:141 */
 export function inMaintenance(given2: Cluster, host: number): Cluster {
   let changed: Cluster = given2
   changed = alter(changed, {
@@ -310,25 +312,25 @@ export function inMaintenance(given2: Cluster, host: number): Cluster {
       nodes: replaceAt(
         changed.cib.nodes,
         host,
-        alter(itemAt(changed.cib.nodes, host, '141:3'), {
+        alter(itemAt(changed.cib.nodes, host, '143:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['maintenance', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, host, '142:63').permanent,
+            itemAt(given2.cib.nodes, host, '144:63').permanent,
           ),
         }),
-        '141:3',
+        '143:3',
       ),
     }),
   })
   return changed
 }
 
-/** spec/cluster/models/cibs.mu:146 */
+/** spec/cluster/models/cibs.mu:148 */
 export function frozen(given2: Cluster): Cluster {
   return withQuorumPolicy(given2, 'freeze')
 }
 
-/** spec/cluster/models/cibs.mu:147 */
+/** spec/cluster/models/cibs.mu:149 */
 export function withQuorumPolicy(given2: Cluster, policy: string): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -340,20 +342,20 @@ export function withQuorumPolicy(given2: Cluster, policy: string): Cluster {
   })
 }
 
-/** Sets the promotable clone's target role to unpromoted. (spec/cluster/models/cibs.mu:153) */
+/** Sets the promotable clone's target role to unpromoted. (spec/cluster/models/cibs.mu:155) */
 export function unpromoted(given2: Cluster): Cluster {
   let cib: Cib = given2.cib
   cib = alter(cib, {
     resources: replaceAt(
       cib.resources,
       0,
-      alter(itemAt(cib.resources, 0, '155:3'), {
+      alter(itemAt(cib.resources, 0, '157:3'), {
         meta: concat(
-          itemAt(cib.resources, 0, '155:28').meta,
+          itemAt(cib.resources, 0, '157:28').meta,
           set(mapOf<string, Value>([['target-role', value('unpromoted', null, null)]])),
         ),
       }),
-      '155:3',
+      '157:3',
     ),
   })
   return alter(given2, { cib })
@@ -361,21 +363,21 @@ export function unpromoted(given2: Cluster): Cluster {
 
 /**
  * `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`.
- * (spec/cluster/models/cibs.mu:160)
+ * (spec/cluster/models/cibs.mu:162)
  */
 export function promotionTicketed(given2: Cluster, notify: boolean): Cluster {
   let cluster2: Cluster = promotable(given2, notify)
   cluster2 = alter(cluster2, {
     cib: alter(cluster2.cib, {
       constraints: List.of<Constraint>(
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: 4, loss: 'fence' }) }),
+        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 0, role: promoted, loss: 'fence' }) }),
       ),
     }),
   })
   return cluster2
 }
 
-/** Lowers `clone-max` of the promotable clone to 1. (spec/cluster/models/cibs.mu:167) */
+/** Lowers `clone-max` of the promotable clone to 1. (spec/cluster/models/cibs.mu:169) */
 export function withOneInstance(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -383,25 +385,25 @@ export function withOneInstance(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '168:3'), {
+        alter(itemAt(given3.cib.resources, 0, '170:3'), {
           meta: concat(
             set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1, number: 1 })]])),
-            itemAt(given3.cib.resources, 0, '169:93').meta,
+            itemAt(given3.cib.resources, 0, '171:93').meta,
           ),
         }),
-        '168:3',
+        '170:3',
       ),
     }),
   })
   return given3
 }
 
-/** The first resource prefers the node `b`. (spec/cluster/models/cibs.mu:173) */
+/** The first resource prefers the node `b`. (spec/cluster/models/cibs.mu:175) */
 export function preferringB(given2: Cluster): Cluster {
   return preferring(given2, 0, 'b')
 }
 
-/** spec/cluster/models/cibs.mu:174 */
+/** spec/cluster/models/cibs.mu:176 */
 export function preferring(given2: Cluster, resource: number, node: string): Cluster {
   let given3: Cluster = given2
   const rule = Attribute$({
@@ -411,14 +413,22 @@ export function preferring(given2: Cluster, resource: number, node: string): Clu
     than: value(node, null, null),
     as: 'Text',
   })
-  const location = Location$({ name: node, resource, role: 0, rule, score: 100, attribute: null, discovery: 'always' })
+  const location = Location$({
+    name: node,
+    resource,
+    role: unknown_,
+    rule,
+    score: 100,
+    attribute: null,
+    discovery: 'always',
+  })
   given3 = alter(given3, {
     cib: alter(given3.cib, { constraints: append(given3.cib.constraints, Places$({ kind: 'Places', _1: location })) }),
   })
   return given3
 }
 
-/** The promotable `web` has a monitor for each role. (spec/cluster/models/cibs.mu:189) */
+/** The promotable `web` has a monitor for each role. (spec/cluster/models/cibs.mu:191) */
 export function monitoredByRole(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -426,12 +436,12 @@ export function monitoredByRole(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         1,
-        alter(itemAt(given3.cib.resources, 1, '190:3'), {
+        alter(itemAt(given3.cib.resources, 1, '192:3'), {
           operations: new List<Operation>(
-            List.of<number>(3, 4).items.map(
+            promotableRoles.items.map(
               role => Operation$({
-                name: 'monitor',
-                interval: int(1000 * role, '191:42'),
+                name: taskMonitor,
+                interval: int(1000 * role, '193:44'),
                 role,
                 values: emptyMap<string, Value>(),
                 blocks: List.of<Block>(),
@@ -439,7 +449,7 @@ export function monitoredByRole(given2: Cluster): Cluster {
             ),
           ),
         }),
-        '190:3',
+        '192:3',
       ),
     }),
   })

@@ -2,6 +2,7 @@
 
 import { maker } from '../../../src/core/value.ts'
 import type { Features } from '../../cluster/models/pairwise/features.ts'
+import { taskStart } from '../../policy/ocf.ts'
 
 /**
  * A start with `on-fail=stop` fails while its parameters change. The change clears the failure before the resource has stopped.
@@ -34,7 +35,7 @@ export const corrected: Features = Features$({
   onFail: 'stop',
   failureTimeout: false,
   change: 'restart',
-  failing: 'start',
+  failing: taskStart,
   everywhere: false,
   slowNode: 1,
 })

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '9a63adce1082b8520b2875dccb7d933bc43a323241836a5664aa0eb4873848ab',
+  hash: '5125b56de7f966c8d72b407dc51cd56a16812d5b41452ae30fb0a9feb7cbc387',
   config: settings.fields,
   phases: [],
   state: rules.state,

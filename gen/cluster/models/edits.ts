@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '9dca1a63f6b52bb397450746ed8808f13a42e9915e2b55c0220541babc4f3687',
+  hash: '8acb662a702d4609f995d30c0d3a6d5d56dd4146a1a0bc1176e54601456b9e69',
   config: settings.fields,
   phases: [],
   state: rules.state,

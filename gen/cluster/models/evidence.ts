@@ -37,6 +37,7 @@ import { List, type Rec, type SortedMap, type SortedSet, maker, setOf } from '..
 import type { Given, Open, Reading, Work } from '../../../src/core/work.ts'
 import { type Released, ReleasedShape } from '../../cluster/controller.ts'
 import { type FencingOver, FencingOverShape, type Shoot, ShootShape } from '../../cluster/fencer.ts'
+import { lastAction } from '../../cluster/history-entries.ts'
 import {
   type Announced,
   AnnouncedShape,
@@ -51,9 +52,21 @@ import {
   type Replica,
   ReplicaShape,
 } from '../../cluster/messages.ts'
-import { type Own, OwnShape, lastAction } from '../../cluster/outcomes.ts'
+import { type Own, OwnShape } from '../../cluster/outcomes.ts'
 import { type Role, RoleShape, activated, deactivated, withinLimit } from '../../cluster/properties.ts'
 import { type RemoteStarted, RemoteStartedShape } from '../../cluster/remote-executor.ts'
+import {
+  exitNotRunning,
+  exitOk,
+  exitPromoted,
+  statusDone,
+  taskDemote,
+  taskMonitor,
+  taskNotify,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import { type Work_, topOf } from '../../policy/state.ts'
 import { promotedMax } from '../../policy/unpack/resources.ts'
 import { type Unrecorded, UnrecordedShape } from '../../totem/recording.ts'
@@ -67,14 +80,14 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 const file = 'spec/cluster/models/evidence.mu'
 const { itemAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/evidence.mu:33 */
+/** spec/cluster/models/evidence.mu:35 */
 export type ResumedController = Rec & {
   readonly kind: 'ResumedController'
   readonly own: Own
   readonly replica: Replica
 }
 
-/** spec/cluster/models/evidence.mu:34 */
+/** spec/cluster/models/evidence.mu:36 */
 export type ResumedRemoteExecutor = Rec & { readonly kind: 'ResumedRemoteExecutor' }
 
 export const ResumedControllerShape: RecordShape = {
@@ -95,13 +108,13 @@ const Role$ = maker<Role>('resource', 'promoted')
 
 /**
  * How many instances of each role may be active. Resources that do not require fencing are left out, because they may start before it.
- * (spec/cluster/models/evidence.mu:16)
+ * (spec/cluster/models/evidence.mu:18)
  */
 export function limitsIn(work: Work_): SortedMap<Role, number> {
   let limits: SortedMap<Role, number> = emptyMap<Role, number>()
   for (const r of indices(work.resources).items) {
-    const resource = itemAt(work.resources, r, '19:20')
-    const top = itemAt(work.resources, topOf(work, r), '20:15')
+    const resource = itemAt(work.resources, r, '21:20')
+    const top = itemAt(work.resources, topOf(work, r), '22:15')
     if (resource.sort === 'Primitive' && !resource.device && (resource.needs === 'Fencing' || !work.options.fencing)) {
       if (top.sort !== 'Clone') {
         const key = Role$({ resource: resource.name, promoted: false })
@@ -191,11 +204,11 @@ function reactOfRecordedActivity(name: string): Reaction<RecordedActivityWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:61 */
+/** spec/cluster/models/evidence.mu:63 */
 function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.limits = x.wrote(4, put(state.limits, node, limitsIn(transition.work)))
-  state.latest = x.wrote(5, valueAt(state.limits, node, '63:15'))
+  state.latest = x.wrote(5, valueAt(state.limits, node, '65:15'))
   state.fences = x.wrote(6, transition.work.options.startupFencing)
   if (x.asked(7, !state.fences)) {
     clearAll(x, state.crashed)
@@ -203,27 +216,27 @@ function onPlanned(x: RecordedActivityWork, { transition }: Planned, node: NodeI
   state.crashed = x.wrote(8, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/evidence.mu:68 */
+/** spec/cluster/models/evidence.mu:70 */
 function onFinished(x: RecordedActivityWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   // the result shows nothing about the resource's state
-  if (!x.asked(9, ending.status === 0 && job.task !== 'notify')) return x.refuse(9)
+  if (!x.asked(9, ending.status === statusDone && job.task !== taskNotify)) return x.refuse(9)
   const started2 = Role$({ resource: job.name, promoted: false })
   const primary = alter(started2, { promoted: true })
-  const role = job.task === 'promote' || ending.code === 8 ? primary : started2
+  const role = job.task === taskPromote || ending.code === exitPromoted ? primary : started2
   state.declaredOff = x.wrote(10, deactivated(state.declaredOff, setOf<Role>([started2, primary]), node))
-  if (x.asked(11, ending.code === 7 || job.task === 'stop' && ending.code === 0)) {
+  if (x.asked(11, ending.code === exitNotRunning || job.task === taskStop && ending.code === exitOk)) {
     state.active = x.wrote(12, deactivated(state.active, setOf<Role>([started2, primary]), node))
-  } else if (x.asked(13, among<number>(ending.code, 0, 8))) {
+  } else if (x.asked(13, among<number>(ending.code, exitOk, exitPromoted))) {
     state.active = x.wrote(14, activated(deactivated(state.active, setOf<Role>([primary]), node), role, node))
     const most = get(state.limits, node) ?? state.latest
     // the resource was only found active, or has no limit
-    if (!x.asked(15, among<string>(job.task, 'start', 'promote') && has(keysOf(most), role))) return x.refuse(15)
-    x.assert(16, 'once', withinLimit(state.active, role, valueAt(most, role, '81:46')))
+    if (!x.asked(15, among<string>(job.task, taskStart, taskPromote) && has(keysOf(most), role))) return x.refuse(15)
+    x.assert(16, 'once', withinLimit(state.active, role, valueAt(most, role, '84:46')))
   }
 }
 
-/** spec/cluster/models/evidence.mu:84 */
+/** spec/cluster/models/evidence.mu:87 */
 function onFencingOver(
   x: RecordedActivityWork,
   { node: target, action, done: done2 }: FencingOver,
@@ -234,7 +247,7 @@ function onFencingOver(
   }
 }
 
-/** spec/cluster/models/evidence.mu:87 */
+/** spec/cluster/models/evidence.mu:90 */
 function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announced, node: NodeId): void {
   const { state } = x
   matched: {
@@ -272,7 +285,7 @@ function onAnnounced(x: RecordedActivityWork, { word: msg, from: from2 }: Announ
   }
 }
 
-/** spec/cluster/models/evidence.mu:100 */
+/** spec/cluster/models/evidence.mu:103 */
 function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   const { state } = x
   if (!x.asked(22, order.kind === 'ConfirmFenced')) return x.refuse(22) // the input does not report a fenced node
@@ -287,7 +300,7 @@ function onObey(x: RecordedActivityWork, { order }: Obey, node: NodeId): void {
   } else {}
 }
 
-/** spec/cluster/models/evidence.mu:109 */
+/** spec/cluster/models/evidence.mu:112 */
 function onRegular(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   for (const role of pairs(state.declaredOff).filter(
@@ -296,14 +309,14 @@ function onRegular(x: RecordedActivityWork, node: NodeId): void {
     x.assert(
       24,
       'reallyOff',
-      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '114:76')),
+      withinLimit(activated(state.active, role, node), role, valueAt(state.latest, role, '117:76')),
     )
   }
 }
 
 /**
  * Without startup fencing, a trace does not show whether the machine went down with its daemon, so the monitor assumes that it did.
- * (spec/cluster/models/evidence.mu:120)
+ * (spec/cluster/models/evidence.mu:123)
  */
 function onCrash(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
@@ -315,7 +328,7 @@ function onCrash(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:124 */
+/** spec/cluster/models/evidence.mu:127 */
 function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
@@ -323,7 +336,7 @@ function onUnrecorded(x: RecordedActivityWork, node: NodeId): void {
   state.limits = x.wrote(29, dropKeys(state.limits, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:129 */
+/** spec/cluster/models/evidence.mu:132 */
 function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   believeOff(x, node)
@@ -332,7 +345,7 @@ function onFirstCib(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:133 */
+/** spec/cluster/models/evidence.mu:136 */
 function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   if (x.asked(31, has(state.unrecorded, node))) {
@@ -340,12 +353,12 @@ function onRemoteStarted(x: RecordedActivityWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/evidence.mu:136 */
+/** spec/cluster/models/evidence.mu:139 */
 function onResumedRemoteExecutor(x: RecordedActivityWork, node: NodeId): void {
   recordedAgain(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:137 */
+/** spec/cluster/models/evidence.mu:140 */
 function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedController, node: NodeId): void {
   const { state } = x
   recordedAgain(x, node)
@@ -357,14 +370,16 @@ function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedC
       if (last2 !== null) {
         if (x.asked(
           34,
-          among<string>(last2.task, 'start', 'promote', 'demote', 'monitor') &&
-            h.outcomes.items.every(o => o.status === 0 && among<number>(o.code, 0, 8) && !o.latest),
+          among<string>(last2.task, taskStart, taskPromote, taskDemote, taskMonitor) &&
+            h.outcomes.items.every(
+              o => o.status === statusDone && among<number>(o.code, exitOk, exitPromoted) && !o.latest
+            ),
         )) {
           state.active = x.wrote(
             35,
             activated(
               state.active,
-              Role$({ resource: h.name, promoted: last2.task === 'promote' || last2.code === 8 }),
+              Role$({ resource: h.name, promoted: last2.task === taskPromote || last2.code === exitPromoted }),
               node,
             ),
           )
@@ -378,13 +393,13 @@ function onResumedController(x: RecordedActivityWork, { own, replica }: ResumedC
   }
 }
 
-/** spec/cluster/models/evidence.mu:51 */
+/** spec/cluster/models/evidence.mu:53 */
 function clear(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, deactivated(state.active, keysOf(state.active), node))
 }
 
-/** spec/cluster/models/evidence.mu:52 */
+/** spec/cluster/models/evidence.mu:54 */
 function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
   for (const node of nodes.items) {
     clear(x, node)
@@ -393,7 +408,7 @@ function clearAll(x: RecordedActivityWork, nodes: SortedSet<NodeId>): void {
 
 /**
  * The node may know of stops and fencings that no recorded member has delivered.
- * (spec/cluster/models/evidence.mu:56)
+ * (spec/cluster/models/evidence.mu:58)
  */
 function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
@@ -401,13 +416,13 @@ function recordedAgain(x: RecordedActivityWork, node: NodeId): void {
   state.unrecorded = x.wrote(1, without(state.unrecorded, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/evidence.mu:97 */
+/** spec/cluster/models/evidence.mu:100 */
 function forget(x: RecordedActivityWork, node: NodeId, resource: string): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, only(keysOf(state.active), r => r.resource === resource), node))
 }
 
-/** spec/cluster/models/evidence.mu:116 */
+/** spec/cluster/models/evidence.mu:119 */
 function believeOff(x: RecordedActivityWork, node: NodeId): void {
   const { state } = x
   state.declaredOff = x.wrote(3, deactivated(state.declaredOff, keysOf(state.declaredOff), node))
@@ -420,42 +435,42 @@ const settingsOfRecordedActivity: Settings<RecordedActivityConfig> = {
 }
 
 const sitesOfRecordedActivity: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 51, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
-  /* 1 */ { kind: 'assign', file, line: 58, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
-  /* 2 */ { kind: 'assign', file, line: 98, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 117, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
-  /* 4 */ { kind: 'assign', file, line: 62, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
-  /* 5 */ { kind: 'assign', file, line: 63, column: 5, text: 'latest := limits[node]', field: 'latest' },
-  /* 6 */ { kind: 'assign', file, line: 64, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
-  /* 7 */ { kind: 'if', file, line: 65, column: 8, text: 'not fences' },
-  /* 8 */ { kind: 'assign', file, line: 66, column: 5, text: 'crashed := {}', field: 'crashed' },
-  /* 9 */ { kind: 'when', file, line: 69, column: 10, text: 'ending.status == 0 and job.task != "notify"', reason: 'the result shows nothing about the resource\'s state' },
-  /* 10 */ { kind: 'assign', file, line: 73, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
-  /* 11 */ { kind: 'if', file, line: 74, column: 8, text: 'ending.code == 7 or job.task == "stop" and ending.code == 0' },
-  /* 12 */ { kind: 'assign', file, line: 75, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
-  /* 13 */ { kind: 'if', file, line: 76, column: 15, text: 'ending.code in { 0, 8 }' },
-  /* 14 */ { kind: 'assign', file, line: 77, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
-  /* 15 */ { kind: 'when', file, line: 79, column: 12, text: 'job.task in { "start", "promote" } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
-  /* 16 */ { kind: 'assert', file, line: 81, column: 20, text: 'withinLimit(active, role, most[role])' },
-  /* 17 */ { kind: 'if', file, line: 85, column: 8, text: 'done and action != "on"' },
-  /* 18 */ { kind: 'where', file, line: 90, column: 37, text: 'done' },
-  /* 19 */ { kind: 'where', file, line: 91, column: 37, text: 'from in unrecorded' },
-  /* 20 */ { kind: 'where', file, line: 92, column: 44, text: 'satellite in unrecorded' },
-  /* 21 */ { kind: 'where', file, line: 93, column: 31, text: 'from in unrecorded' },
-  /* 22 */ { kind: 'when', file, line: 101, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
-  /* 23 */ { kind: 'assign', file, line: 106, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
-  /* 24 */ { kind: 'assert', file, line: 114, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
-  /* 25 */ { kind: 'if', file, line: 121, column: 8, text: 'not fences' },
-  /* 26 */ { kind: 'if', file, line: 122, column: 8, text: 'limits == {}' },
-  /* 27 */ { kind: 'assign', file, line: 122, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
-  /* 28 */ { kind: 'assign', file, line: 126, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
-  /* 29 */ { kind: 'assign', file, line: 127, column: 5, text: 'limits := limits - { node }', field: 'limits' },
-  /* 30 */ { kind: 'if', file, line: 131, column: 8, text: 'node in unrecorded' },
-  /* 31 */ { kind: 'if', file, line: 134, column: 8, text: 'node in unrecorded' },
-  /* 32 */ { kind: 'assign', file, line: 139, column: 5, text: 'latest := {}', field: 'latest' },
-  /* 33 */ { kind: 'when', file, line: 140, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
-  /* 34 */ { kind: 'where', file, line: 143, column: 13, text: 'last.task in { "start", "promote", "demote", "monitor" } and forall o in h.entries: o.status == 0 and o.code in { 0, 8 } and not o.isLastFailure' },
-  /* 35 */ { kind: 'assign', file, line: 145, column: 9, text: 'active := activated(active, Role(resource: h.name, promoted: last.task == "promote" or last.code == 8), node)', field: 'active' },
+  /* 0 */ { kind: 'assign', file, line: 53, column: 31, text: 'active := deactivated(active, keys(active), node)', field: 'active' },
+  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'unrecorded := unrecorded - { node }', field: 'unrecorded' },
+  /* 2 */ { kind: 'assign', file, line: 101, column: 5, text: 'active := deactivated(active, { r for r in keys(active) where r.resource == resource }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 120, column: 5, text: 'declaredOff := deactivated(declaredOff, keys(declaredOff), node)', field: 'declaredOff' },
+  /* 4 */ { kind: 'assign', file, line: 64, column: 5, text: 'limits[node] := limitsIn(transition.work)', field: 'limits' },
+  /* 5 */ { kind: 'assign', file, line: 65, column: 5, text: 'latest := limits[node]', field: 'latest' },
+  /* 6 */ { kind: 'assign', file, line: 66, column: 5, text: 'fences := transition.work.options.startupFencing', field: 'fences' },
+  /* 7 */ { kind: 'if', file, line: 67, column: 8, text: 'not fences' },
+  /* 8 */ { kind: 'assign', file, line: 68, column: 5, text: 'crashed := {}', field: 'crashed' },
+  /* 9 */ { kind: 'when', file, line: 71, column: 10, text: 'ending.status == statusDone and job.task != taskNotify', reason: 'the result shows nothing about the resource\'s state' },
+  /* 10 */ { kind: 'assign', file, line: 76, column: 5, text: 'declaredOff := deactivated(declaredOff, { started, primary }, node)', field: 'declaredOff' },
+  /* 11 */ { kind: 'if', file, line: 77, column: 8, text: 'ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk' },
+  /* 12 */ { kind: 'assign', file, line: 78, column: 7, text: 'active := deactivated(active, { started, primary }, node)', field: 'active' },
+  /* 13 */ { kind: 'if', file, line: 79, column: 15, text: 'ending.code in { exitOk, exitPromoted }' },
+  /* 14 */ { kind: 'assign', file, line: 80, column: 7, text: 'active := activated(deactivated(active, { primary }, node), role, node)', field: 'active' },
+  /* 15 */ { kind: 'when', file, line: 82, column: 12, text: 'job.task in { taskStart, taskPromote } and role in keys(most)', reason: 'the resource was only found active, or has no limit' },
+  /* 16 */ { kind: 'assert', file, line: 84, column: 20, text: 'withinLimit(active, role, most[role])' },
+  /* 17 */ { kind: 'if', file, line: 88, column: 8, text: 'done and action != "on"' },
+  /* 18 */ { kind: 'where', file, line: 93, column: 37, text: 'done' },
+  /* 19 */ { kind: 'where', file, line: 94, column: 37, text: 'from in unrecorded' },
+  /* 20 */ { kind: 'where', file, line: 95, column: 44, text: 'satellite in unrecorded' },
+  /* 21 */ { kind: 'where', file, line: 96, column: 31, text: 'from in unrecorded' },
+  /* 22 */ { kind: 'when', file, line: 104, column: 10, text: 'order is ConfirmFenced(target)', reason: 'the input does not report a fenced node' },
+  /* 23 */ { kind: 'assign', file, line: 109, column: 9, text: 'declaredOff := activated(declaredOff, role, target)', field: 'declaredOff' },
+  /* 24 */ { kind: 'assert', file, line: 117, column: 27, text: 'withinLimit(activated(active, role, node), role, latest[role])' },
+  /* 25 */ { kind: 'if', file, line: 124, column: 8, text: 'not fences' },
+  /* 26 */ { kind: 'if', file, line: 125, column: 8, text: 'limits == {}' },
+  /* 27 */ { kind: 'assign', file, line: 125, column: 23, text: 'crashed := crashed + { node }', field: 'crashed' },
+  /* 28 */ { kind: 'assign', file, line: 129, column: 5, text: 'unrecorded := unrecorded + { node }', field: 'unrecorded' },
+  /* 29 */ { kind: 'assign', file, line: 130, column: 5, text: 'limits := limits - { node }', field: 'limits' },
+  /* 30 */ { kind: 'if', file, line: 134, column: 8, text: 'node in unrecorded' },
+  /* 31 */ { kind: 'if', file, line: 137, column: 8, text: 'node in unrecorded' },
+  /* 32 */ { kind: 'assign', file, line: 142, column: 5, text: 'latest := {}', field: 'latest' },
+  /* 33 */ { kind: 'when', file, line: 143, column: 10, text: 'replica.cluster.cib.quorate', reason: 'the node may have been fenced by isolation' },
+  /* 34 */ { kind: 'where', file, line: 146, column: 13, text: 'last.task in { taskStart, taskPromote, taskDemote, taskMonitor } and forall o in h.entries: o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure' },
+  /* 35 */ { kind: 'assign', file, line: 149, column: 9, text: 'active := activated( active, Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted), node )', field: 'active' },
 ]
 
 const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivityState> = {
@@ -487,13 +502,13 @@ const rulesOfRecordedActivity: Rules<RecordedActivityConfig, RecordedActivitySta
 
 /**
  * A resource counts as active until its agent reports otherwise or its node is fenced, even after the daemon has exited.
- * (spec/cluster/models/evidence.mu:37)
+ * (spec/cluster/models/evidence.mu:39)
  */
 export const RecordedActivity: Machine<RecordedActivityConfig, RecordedActivityState> = {
   kind: 'monitor',
   name: 'RecordedActivity',
   module: 'cluster/models/evidence',
-  hash: 'f65af3f16bd57de5db2c65537fd6653c300bbb5234e3f6d88461668aa70628e1',
+  hash: '5f01d0f423364f44c5e53558e455a522952fccf590f92b11f125683217720d33',
   config: settingsOfRecordedActivity.fields,
   phases: [],
   state: rulesOfRecordedActivity.state,
@@ -573,13 +588,13 @@ function reactOfRecordedFencing(name: string): Reaction<RecordedFencingWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/evidence.mu:159 */
+/** spec/cluster/models/evidence.mu:167 */
 function onPlannedOfRecordedFencing(x: RecordedFencingWork, { transition }: Planned, node: NodeId): void {
   const { state } = x
   state.isolates = x.wrote(2, transition.work.options.unfencing || transition.work.options.fenceAction !== 'reboot')
 }
 
-/** spec/cluster/models/evidence.mu:162 */
+/** spec/cluster/models/evidence.mu:170 */
 function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(3, among<string>(action, 'reboot', 'off'))) {
@@ -587,7 +602,7 @@ function onShoot(x: RecordedFencingWork, { node: target, action }: Shoot, node: 
   }
 }
 
-/** spec/cluster/models/evidence.mu:165 */
+/** spec/cluster/models/evidence.mu:173 */
 function onFencingOverOfRecordedFencing(
   x: RecordedFencingWork,
   { node: target, done: done2 }: FencingOver,
@@ -600,19 +615,19 @@ function onFencingOverOfRecordedFencing(
   state.targets = x.wrote(7, without(state.targets, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/evidence.mu:169 */
+/** spec/cluster/models/evidence.mu:177 */
 function onFirstCibOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
-/** spec/cluster/models/evidence.mu:170 */
+/** spec/cluster/models/evidence.mu:178 */
 function onRemoteStartedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   started(x, node)
 }
 
 /**
  * It may have restarted. Only the next plan shows how the cluster fences.
- * (spec/cluster/models/evidence.mu:172)
+ * (spec/cluster/models/evidence.mu:180)
  */
 function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
@@ -620,33 +635,33 @@ function onUnrecordedOfRecordedFencing(x: RecordedFencingWork, node: NodeId): vo
   state.isolates = x.wrote(8, true)
 }
 
-/** spec/cluster/models/evidence.mu:180 */
+/** spec/cluster/models/evidence.mu:188 */
 function onRegularOfRecordedFencing(x: RecordedFencingWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   x.assert(
     9,
     'staysAway',
-    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '181:54')),
+    !has(keysOf(state.survivors), node) || !has(members, valueAt(state.survivors, node, '189:54')),
   )
 }
 
-/** spec/cluster/models/evidence.mu:183 */
+/** spec/cluster/models/evidence.mu:191 */
 function onFinishedOfRecordedFencing(x: RecordedFencingWork, { job, ending }: Finished, node: NodeId): void {
   const { state } = x
   x.assert(
     10,
     'runsNothing',
-    !has(keysOf(state.survivors), node) || job.interval === 0 || !among<number>(ending.code, 0, 8),
+    !has(keysOf(state.survivors), node) || job.interval === 0 || !among<number>(ending.code, exitOk, exitPromoted),
   )
 }
 
-/** spec/cluster/models/evidence.mu:186 */
+/** spec/cluster/models/evidence.mu:194 */
 function onReleased(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   x.assert(11, 'neverExits', !has(keysOf(state.survivors), node))
 }
 
-/** spec/cluster/models/evidence.mu:176 */
+/** spec/cluster/models/evidence.mu:184 */
 function started(x: RecordedFencingWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(0, without(state.targets, setOf<NodeId>([node])))
@@ -660,18 +675,18 @@ const settingsOfRecordedFencing: Settings<RecordedFencingConfig> = {
 }
 
 const sitesOfRecordedFencing: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 177, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 1 */ { kind: 'assign', file, line: 178, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
-  /* 2 */ { kind: 'assign', file, line: 160, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
-  /* 3 */ { kind: 'if', file, line: 163, column: 8, text: 'action in { "reboot", "off" }' },
-  /* 4 */ { kind: 'assign', file, line: 163, column: 40, text: 'targets := targets + { target }', field: 'targets' },
-  /* 5 */ { kind: 'if', file, line: 166, column: 8, text: 'done and target in targets and not isolates' },
-  /* 6 */ { kind: 'assign', file, line: 166, column: 54, text: 'survivors[target] := node', field: 'survivors' },
-  /* 7 */ { kind: 'assign', file, line: 167, column: 5, text: 'targets := targets - { target }', field: 'targets' },
-  /* 8 */ { kind: 'assign', file, line: 174, column: 5, text: 'isolates := true', field: 'isolates' },
-  /* 9 */ { kind: 'assert', file, line: 181, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
-  /* 10 */ { kind: 'assert', file, line: 184, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }' },
-  /* 11 */ { kind: 'assert', file, line: 186, column: 47, text: 'node not in keys(survivors)' },
+  /* 0 */ { kind: 'assign', file, line: 185, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 1 */ { kind: 'assign', file, line: 186, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 2 */ { kind: 'assign', file, line: 168, column: 5, text: 'isolates := transition.work.options.unfencing or transition.work.options.fenceAction != "reboot"', field: 'isolates' },
+  /* 3 */ { kind: 'if', file, line: 171, column: 8, text: 'action in { "reboot", "off" }' },
+  /* 4 */ { kind: 'assign', file, line: 171, column: 40, text: 'targets := targets + { target }', field: 'targets' },
+  /* 5 */ { kind: 'if', file, line: 174, column: 8, text: 'done and target in targets and not isolates' },
+  /* 6 */ { kind: 'assign', file, line: 174, column: 54, text: 'survivors[target] := node', field: 'survivors' },
+  /* 7 */ { kind: 'assign', file, line: 175, column: 5, text: 'targets := targets - { target }', field: 'targets' },
+  /* 8 */ { kind: 'assign', file, line: 182, column: 5, text: 'isolates := true', field: 'isolates' },
+  /* 9 */ { kind: 'assert', file, line: 189, column: 23, text: 'node not in keys(survivors) or survivors[node] not in members' },
+  /* 10 */ { kind: 'assert', file, line: 192, column: 25, text: 'node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }' },
+  /* 11 */ { kind: 'assert', file, line: 194, column: 47, text: 'node not in keys(survivors)' },
 ]
 
 const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState> = {
@@ -687,13 +702,13 @@ const rulesOfRecordedFencing: Rules<RecordedFencingConfig, RecordedFencingState>
 
 /**
  * A daemon that outlives its fencing shows that the power was not cut. Fencing that only isolates is not checked.
- * (spec/cluster/models/evidence.mu:152)
+ * (spec/cluster/models/evidence.mu:160)
  */
 export const RecordedFencing: Machine<RecordedFencingConfig, RecordedFencingState> = {
   kind: 'monitor',
   name: 'RecordedFencing',
   module: 'cluster/models/evidence',
-  hash: 'db84315129314f0b70c22029d4333606482cb0e665b6134f07cc9c1ced8a2c1b',
+  hash: '486b2efb6800882504ed20bae9893c5050deb86e0b3b6810d0ac18a0f6ba51f8',
   config: settingsOfRecordedFencing.fields,
   phases: [],
   state: rulesOfRecordedFencing.state,

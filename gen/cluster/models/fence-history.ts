@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: 'a787a7d6fa02e015e6fe0fc8814f5a30d5acabbcc4a34f24ce0e5d4c2ad62c71',
+  hash: '5c94d13d26332581a75291a93f13e57c74e57df308a0d9e37b52a70054d1bacc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: 'bdf1ea1fb3aac163164b12f91be564e50b1c6b33b31c3d86a4902603b148cf0a',
+  hash: '37006ce699bdcc58a45c3d0249c2efd6307df349ddf2ed55410fdb8896d3bcc7',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: 'd70d65ed71556923397272b5081d2866821d2bdee9c608eeff1d6461fb2bff63',
+  hash: '9c3ed7f9764b38a5f9cb546f97c0e0361dc36dbefb2770f905c873112e179924',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -49,6 +49,20 @@ import {
 } from '../../cluster/outcomes.ts'
 import { asLost, asOnline, asShutDown, withNodeHistory } from '../../cluster/peers.ts'
 import type { Constraint, NodeEntry } from '../../policy/cib.ts'
+import {
+  exitError,
+  exitNotInstalled,
+  exitNotRunning,
+  exitOk,
+  statusDone,
+  taskDemote,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import type { Value } from '../../policy/values.ts'
 
@@ -60,7 +74,7 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/gate-rules.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/models/gate-rules.mu:220 */
+/** spec/cluster/models/gate-rules.mu:231 */
 export type AskGate = Rec & { readonly kind: 'AskGate' }
 
 export const AskGateShape: RecordShape = { kind: 'record', name: 'AskGate', tag: true, fields: [] }
@@ -80,14 +94,19 @@ const TicketIsGranted$ = maker<Refusal>('kind', 'ticket')
 const WithoutQuorum$ = maker<Refusal>('kind')
 const MayBeActiveOn$ = maker<Refusal>('kind', 'nodes')
 
-/** spec/cluster/models/gate-rules.mu:19 */
+/** spec/cluster/models/gate-rules.mu:21 */
 export function jobFor(task: string): Job {
-  return task === 'monitor' ? probe : alter(probe, { task, expected: 0 })
+  return task === taskMonitor ? probe : alter(probe, { task, expected: exitOk })
 }
 
-/** A quorate cluster that has found `web` stopped on all nodes. (spec/cluster/models/gate-rules.mu:22) */
+/** A quorate cluster that has found `web` stopped on all nodes. (spec/cluster/models/gate-rules.mu:24) */
 export function probed(given2: Cluster): GateView {
-  const history = withAgentResult(emptyHistory, probe, Ending$({ status: 0, code: 7, at: 0, reason: '' }), true)
+  const history = withAgentResult(
+    emptyHistory,
+    probe,
+    Ending$({ status: statusDone, code: exitNotRunning, at: 0, reason: '' }),
+    true,
+  )
   const cib = alter(given2.cib, {
     quorate: true,
     nodes: new List<NodeEntry>(given2.cib.nodes.items.map(n => asOnline(n, history))),
@@ -102,21 +121,21 @@ export function probed(given2: Cluster): GateView {
 
 /**
  * Records an operation, which is pending if it has no exit code. A migration goes to node 2.
- * (spec/cluster/models/gate-rules.mu:29)
+ * (spec/cluster/models/gate-rules.mu:31)
  */
 export function ran(view: GateView, node: NodeId, task: string, code: number | null): GateView {
   let view2: GateView = view
-  const h = valueAt(view2.cluster.hosts, node, '30:11')
+  const h = valueAt(view2.cluster.hosts, node, '32:11')
   const job = jobFor(task)
   view2 = alter(view2, {
-    memory: rememberOperation(view2.memory, view2.cluster, job, task === 'migrate_to' ? 2 : node),
+    memory: rememberOperation(view2.memory, view2.cluster, job, task === taskMigrateTo ? 2 : node),
   })
-  let history: Own = withPendingOperation(nodeHistoryOf(itemAt(view2.cluster.cib.nodes, h, '33:52')), job)
-  if (task === 'migrate_to') {
+  let history: Own = withPendingOperation(nodeHistoryOf(itemAt(view2.cluster.cib.nodes, h, '35:52')), job)
+  if (task === taskMigrateTo) {
     history = withMigrationRoute(history, job, Route$({ source: 'a', target: 'b' }), view2.cluster.cib)
   }
   if (code !== null) {
-    history = withAgentResult(history, job, Ending$({ status: 0, code, at: 0, reason: '' }), true)
+    history = withAgentResult(history, job, Ending$({ status: statusDone, code, at: 0, reason: '' }), true)
   } else {}
   view2 = alter(view2, {
     cluster: alter(view2.cluster, {
@@ -124,8 +143,8 @@ export function ran(view: GateView, node: NodeId, task: string, code: number | n
         nodes: replaceAt(
           view2.cluster.cib.nodes,
           h,
-          withNodeHistory(itemAt(view2.cluster.cib.nodes, h, '40:48'), history),
-          '40:3',
+          withNodeHistory(itemAt(view2.cluster.cib.nodes, h, '42:48'), history),
+          '42:3',
         ),
       }),
     }),
@@ -133,38 +152,38 @@ export function ran(view: GateView, node: NodeId, task: string, code: number | n
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:42 */
+/** spec/cluster/models/gate-rules.mu:44 */
 export function running(given2: Cluster): GateView {
-  return ran(probed(given2), 1, 'start', 0)
+  return ran(probed(given2), 1, taskStart, exitOk)
 }
 
-/** spec/cluster/models/gate-rules.mu:44 */
+/** spec/cluster/models/gate-rules.mu:46 */
 export function thirdLost(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
     cluster: alter(view2.cluster, {
       cib: alter(view2.cluster.cib, {
-        nodes: replaceAt(view2.cluster.cib.nodes, 2, asLost(itemAt(view2.cluster.cib.nodes, 2, '45:39')), '45:3'),
+        nodes: replaceAt(view2.cluster.cib.nodes, 2, asLost(itemAt(view2.cluster.cib.nodes, 2, '47:39')), '47:3'),
       }),
     }),
   })
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:47 */
+/** spec/cluster/models/gate-rules.mu:49 */
 export function thirdShutDown(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
     cluster: alter(view2.cluster, {
       cib: alter(view2.cluster.cib, {
-        nodes: replaceAt(view2.cluster.cib.nodes, 2, asShutDown(itemAt(view2.cluster.cib.nodes, 2, '48:43')), '48:3'),
+        nodes: replaceAt(view2.cluster.cib.nodes, 2, asShutDown(itemAt(view2.cluster.cib.nodes, 2, '50:43')), '50:3'),
       }),
     }),
   })
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:50 */
+/** spec/cluster/models/gate-rules.mu:52 */
 export function thirdUnprobed(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -173,8 +192,8 @@ export function thirdUnprobed(view: GateView): GateView {
         nodes: replaceAt(
           view2.cluster.cib.nodes,
           2,
-          asOnline(itemAt(view2.cluster.cib.nodes, 2, '51:41'), emptyHistory),
-          '51:3',
+          asOnline(itemAt(view2.cluster.cib.nodes, 2, '53:41'), emptyHistory),
+          '53:3',
         ),
       }),
     }),
@@ -182,7 +201,7 @@ export function thirdUnprobed(view: GateView): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:53 */
+/** spec/cluster/models/gate-rules.mu:55 */
 export function withTicket(view: GateView, standby: boolean): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -193,7 +212,7 @@ export function withTicket(view: GateView, standby: boolean): GateView {
   return view2
 }
 
-/** spec/cluster/models/gate-rules.mu:56 */
+/** spec/cluster/models/gate-rules.mu:58 */
 export function inDoubt(view: GateView): GateView {
   let view2: GateView = view
   view2 = alter(view2, {
@@ -204,18 +223,18 @@ export function inDoubt(view: GateView): GateView {
 
 /**
  * Node 3 and the quorum are lost, and a transition has stopped or demoted `web` on node 1.
- * (spec/cluster/models/gate-rules.mu:61)
+ * (spec/cluster/models/gate-rules.mu:63)
  */
 export function recovering(view: GateView, task: string, newcomers: SortedSet<NodeId>): GateView {
   let view2: GateView = view
   view2 = thirdLost(view2)
   view2 = alter(view2, { cluster: alter(view2.cluster, { cib: alter(view2.cluster.cib, { quorate: false }) }) })
   view2 = alter(view2, { memory: rememberTransition(view2.memory, view2.cluster, newcomers) })
-  view2 = ran(view2, 1, task, 0)
+  view2 = ran(view2, 1, task, exitOk)
   return view2
 }
 
-/** Node 3 is a satellite, for which `web` has a location. (spec/cluster/models/gate-rules.mu:69) */
+/** Node 3 is a satellite, for which `web` has a location. (spec/cluster/models/gate-rules.mu:71) */
 export function located(score: number, discovery: string): Cluster {
   let cluster: Cluster = preferring(sized(3), 0, 'c')
   cluster = alter(cluster, {
@@ -223,17 +242,17 @@ export function located(score: number, discovery: string): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         2,
-        alter(itemAt(cluster.cib.nodes, 2, '71:3'), {
+        alter(itemAt(cluster.cib.nodes, 2, '73:3'), {
           permanent: concat(
-            itemAt(cluster.cib.nodes, 2, '71:37').permanent,
+            itemAt(cluster.cib.nodes, 2, '73:37').permanent,
             set(mapOf<string, Value>([['#satellite', booleanValue(true)]])),
           ),
         }),
-        '71:3',
+        '73:3',
       ),
     }),
   })
-  const it = itemAt(cluster.cib.constraints, 0, '72:6')
+  const it = itemAt(cluster.cib.constraints, 0, '74:6')
   if (it.kind === 'Places') {
     const { _1: l } = it
     const location = alter(l, { score, discovery })
@@ -244,7 +263,7 @@ export function located(score: number, discovery: string): Cluster {
   return cluster
 }
 
-/** spec/cluster/models/gate-rules.mu:78 */
+/** spec/cluster/models/gate-rules.mu:80 */
 export function twoOfThree(unique: boolean): Cluster {
   let cluster: Cluster = promotable(sized(3), false)
   cluster = alter(cluster, {
@@ -252,51 +271,51 @@ export function twoOfThree(unique: boolean): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '80:3'), {
+        alter(itemAt(cluster.cib.resources, 0, '82:3'), {
           meta: set(mapOf<string, Value>([['clone-max', numeric(2)], ['globally-unique', booleanValue(unique)]])),
         }),
-        '80:3',
+        '82:3',
       ),
     }),
   })
   return cluster
 }
 
-/** spec/cluster/models/gate-rules.mu:84 */
+/** spec/cluster/models/gate-rules.mu:86 */
 export function verdict(view: GateView, node: NodeId, task: string): Refusal | null {
-  return refusalOf(view, node, jobFor(task), task === 'migrate_to' ? 2 : node)
+  return refusalOf(view, node, jobFor(task), task === taskMigrateTo ? 2 : node)
 }
 
-/** spec/cluster/models/gate-rules.mu:86 */
+/** spec/cluster/models/gate-rules.mu:88 */
 export function startOf(view: GateView, name2: string, number2: number | null): Refusal | null {
-  return refusalOf(view, 1, alter(jobFor('start'), { name: name2, number: number2 }), 1)
+  return refusalOf(view, 1, alter(jobFor(taskStart), { name: name2, number: number2 }), 1)
 }
 
 /**
  * A refusal, the one that is expected, and the verdict on the case that must be admitted.
- * (spec/cluster/models/gate-rules.mu:90)
+ * (spec/cluster/models/gate-rules.mu:92)
  */
 export function differ(refused: Refusal | null, expected: Refusal, admitted: Refusal | null): boolean {
   return same(refused, expected) && admitted === null
 }
 
-/** spec/cluster/models/gate-rules.mu:93 */
+/** spec/cluster/models/gate-rules.mu:95 */
 export function wrongExamples(): SortedSet<string> {
   const plain = probed(sized(3))
   const guest = running(migrating(sized(3)))
-  const master = ran(running(promotable(sized(3), false)), 2, 'start', 0)
+  const master = ran(running(promotable(sized(3), false)), 2, taskStart, exitOk)
   const needing = probed(ticketed(sized(3), 'stop'))
   const banned = probed(located(negate(infinity), 'always'))
   const held = running(frozen(sized(3)))
-  const unfenced = ran(running(withOption(promotable(sized(3), false), 'stonith-enabled', false)), 2, 'start', 0)
+  const unfenced = ran(running(withOption(promotable(sized(3), false), 'stonith-enabled', false)), 2, taskStart, exitOk)
   const examples = mapOf<string, boolean>(
     [
       [
         'another agent',
         differ(
-          refusalOf(plain, 1, alter(jobFor('start'), { type: 'Other' }), 1),
+          refusalOf(plain, 1, alter(jobFor(taskStart), { type: 'Other' }), 1),
           NotConfigured$({ kind: 'NotConfigured' }),
-          verdict(plain, 1, 'start'),
+          verdict(plain, 1, taskStart),
         ),
       ],
       [
@@ -305,65 +324,69 @@ export function wrongExamples(): SortedSet<string> {
       ],
       [
         'a promotion of a primitive',
-        differ(verdict(guest, 1, 'promote'), NotConfigured$({ kind: 'NotConfigured' }), verdict(master, 1, 'promote')),
+        differ(
+          verdict(guest, 1, taskPromote),
+          NotConfigured$({ kind: 'NotConfigured' }),
+          verdict(master, 1, taskPromote),
+        ),
       ],
       [
         'no allow-migrate',
         differ(
-          verdict(running(sized(3)), 1, 'migrate_to'),
+          verdict(running(sized(3)), 1, taskMigrateTo),
           NotMigratable$({ kind: 'NotMigratable' }),
-          verdict(guest, 1, 'migrate_to'),
+          verdict(guest, 1, taskMigrateTo),
         ),
       ],
       [
         'a migration with a ticket',
         same(
-          verdict(withTicket(running(migrating(ticketed(sized(3), 'stop'))), false), 1, 'migrate_to'),
+          verdict(withTicket(running(migrating(ticketed(sized(3), 'stop'))), false), 1, taskMigrateTo),
           NotMigratable$({ kind: 'NotMigratable' }),
         ),
       ],
       [
         'a failed first half',
         differ(
-          verdict(ran(guest, 1, 'migrate_to', 1), 2, 'migrate_from'),
+          verdict(ran(guest, 1, taskMigrateTo, exitError), 2, taskMigrateFrom),
           NoMigrationToComplete$({ kind: 'NoMigrationToComplete' }),
-          verdict(ran(guest, 1, 'migrate_to', 0), 2, 'migrate_from'),
+          verdict(ran(guest, 1, taskMigrateTo, exitOk), 2, taskMigrateFrom),
         ),
       ],
       [
         'an offline node',
         differ(
-          verdict(thirdShutDown(plain), 3, 'start'),
+          verdict(thirdShutDown(plain), 3, taskStart),
           NodeUnavailable$({ kind: 'NodeUnavailable' }),
-          verdict(thirdShutDown(plain), 1, 'start'),
+          verdict(thirdShutDown(plain), 1, taskStart),
         ),
       ],
       [
         'a rebooting node',
         same(
-          verdict(alter(plain, { rebooting: setOf<NodeId>([1]) }), 1, 'start'),
+          verdict(alter(plain, { rebooting: setOf<NodeId>([1]) }), 1, taskStart),
           NodeUnavailable$({ kind: 'NodeUnavailable' }),
         ),
       ],
       [
         'a banned satellite',
         differ(
-          verdict(banned, 3, 'start'),
+          verdict(banned, 3, taskStart),
           NodeUnavailable$({ kind: 'NodeUnavailable' }),
-          verdict(probed(located(0, 'exclusive')), 3, 'start'),
+          verdict(probed(located(0, 'exclusive')), 3, taskStart),
         ),
       ],
       [
         'a pending stop',
-        same(verdict(ran(guest, 1, 'stop', null), 1, 'start'), ActionPending$({ kind: 'ActionPending' })),
+        same(verdict(ran(guest, 1, taskStop, null), 1, taskStart), ActionPending$({ kind: 'ActionPending' })),
       ],
-      ['a promotion without a start', same(verdict(master, 3, 'promote'), WrongRole$({ kind: 'WrongRole' }))],
+      ['a promotion without a start', same(verdict(master, 3, taskPromote), WrongRole$({ kind: 'WrongRole' }))],
       [
         'a ticket on standby',
         differ(
-          verdict(withTicket(needing, true), 1, 'start'),
+          verdict(withTicket(needing, true), 1, taskStart),
           WithoutTicket$({ kind: 'WithoutTicket', ticket: 'shop' }),
-          verdict(withTicket(needing, false), 1, 'start'),
+          verdict(withTicket(needing, false), 1, taskStart),
         ),
       ],
       [
@@ -376,9 +399,9 @@ export function wrongExamples(): SortedSet<string> {
       [
         'a failed probe without quorum',
         differ(
-          verdict(recovering(ran(held, 1, 'monitor', 1), 'stop', emptySet<NodeId>()), 1, 'start'),
+          verdict(recovering(ran(held, 1, taskMonitor, exitError), taskStop, emptySet<NodeId>()), 1, taskStart),
           WithoutQuorum$({ kind: 'WithoutQuorum' }),
-          verdict(recovering(held, 'stop', emptySet<NodeId>()), 2, 'start'),
+          verdict(recovering(held, taskStop, emptySet<NodeId>()), 2, taskStart),
         ),
       ],
       [
@@ -386,12 +409,12 @@ export function wrongExamples(): SortedSet<string> {
         same(
           verdict(
             recovering(
-              ran(running(withQuorumPolicy(promotable(sized(3), false), 'demote')), 1, 'promote', 0),
-              'demote',
+              ran(running(withQuorumPolicy(promotable(sized(3), false), 'demote')), 1, taskPromote, exitOk),
+              taskDemote,
               emptySet<NodeId>(),
             ),
             1,
-            'promote',
+            taskPromote,
           ),
           WithoutQuorum$({ kind: 'WithoutQuorum' }),
         ),
@@ -399,85 +422,89 @@ export function wrongExamples(): SortedSet<string> {
       [
         'a newcomer',
         differ(
-          verdict(recovering(held, 'stop', setOf<NodeId>([2])), 2, 'start'),
+          verdict(recovering(held, taskStop, setOf<NodeId>([2])), 2, taskStart),
           WithoutQuorum$({ kind: 'WithoutQuorum' }),
-          verdict(recovering(held, 'stop', setOf<NodeId>([1])), 1, 'start'),
+          verdict(recovering(held, taskStop, setOf<NodeId>([1])), 1, taskStart),
         ),
       ],
       [
         'a further instance without quorum',
         differ(
-          verdict(recovering(running(frozen(twoOfThree(false))), 'start', emptySet<NodeId>()), 2, 'start'),
+          verdict(recovering(running(frozen(twoOfThree(false))), taskStart, emptySet<NodeId>()), 2, taskStart),
           MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([1]) }),
-          verdict(running(twoOfThree(false)), 2, 'start'),
+          verdict(running(twoOfThree(false)), 2, taskStart),
         ),
       ],
       [
         'a lost node',
         differ(
-          verdict(thirdLost(plain), 1, 'start'),
+          verdict(thirdLost(plain), 1, taskStart),
           MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([3]) }),
-          verdict(thirdLost(probed(withResourceOption(sized(3), 'requires', value('quorum', null, null)))), 1, 'start'),
+          verdict(
+            thirdLost(probed(withResourceOption(sized(3), 'requires', value('quorum', null, null)))),
+            1,
+            taskStart,
+          ),
         ),
       ],
       [
         'a satellite in its grace period',
         differ(
-          verdict(alter(thirdLost(plain), { excused: setOf<NodeId>([3]) }), 1, 'start'),
+          verdict(alter(thirdLost(plain), { excused: setOf<NodeId>([3]) }), 1, taskStart),
           MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([3]) }),
-          verdict(alter(thirdLost(banned), { excused: setOf<NodeId>([3]) }), 1, 'start'),
+          verdict(alter(thirdLost(banned), { excused: setOf<NodeId>([3]) }), 1, taskStart),
         ),
       ],
       [
         'an unprobed node',
         differ(
-          verdict(thirdUnprobed(plain), 1, 'start'),
+          verdict(thirdUnprobed(plain), 1, taskStart),
           MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([3]) }),
-          verdict(thirdUnprobed(probed(located(0, 'never'))), 1, 'start'),
+          verdict(thirdUnprobed(probed(located(0, 'never'))), 1, taskStart),
         ),
       ],
       [
         'a resource in a container',
-        verdict(thirdUnprobed(probed(withResourceOption(sized(3), '#container', numeric(0)))), 1, 'start') === null,
+        verdict(thirdUnprobed(probed(withResourceOption(sized(3), '#container', numeric(0)))), 1, taskStart) === null,
       ],
       [
         'a failed probe',
         differ(
-          verdict(ran(plain, 2, 'monitor', 1), 1, 'start'),
+          verdict(ran(plain, 2, taskMonitor, exitError), 1, taskStart),
           MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([2]) }),
-          verdict(ran(plain, 2, 'monitor', 5), 1, 'start'),
+          verdict(ran(plain, 2, taskMonitor, exitNotInstalled), 1, taskStart),
         ),
       ],
       [
         'a probe before the fencing of a possible source',
         differ(
-          verdict(thirdShutDown(ran(thirdLost(inDoubt(plain)), 2, 'monitor', 7)), 1, 'start'),
+          verdict(thirdShutDown(ran(thirdLost(inDoubt(plain)), 2, taskMonitor, exitNotRunning)), 1, taskStart),
           MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([2]) }),
-          verdict(ran(inDoubt(plain), 2, 'monitor', 7), 1, 'start'),
+          verdict(ran(inDoubt(plain), 2, taskMonitor, exitNotRunning), 1, taskStart),
         ),
       ],
       [
         'the ends of a failed migration',
         differ(
-          verdict(ran(running(twoOfThree(false)), 1, 'migrate_to', 1), 3, 'start'),
+          verdict(ran(running(twoOfThree(false)), 1, taskMigrateTo, exitError), 3, taskStart),
           MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([1, 2]) }),
-          verdict(ran(running(twoOfThree(false)), 1, 'migrate_to', null), 3, 'start'),
+          verdict(ran(running(twoOfThree(false)), 1, taskMigrateTo, null), 3, taskStart),
         ),
       ],
       [
         'a failed demotion',
         differ(
-          verdict(ran(master, 1, 'demote', 1), 2, 'promote'),
+          verdict(ran(master, 1, taskDemote, exitError), 2, taskPromote),
           MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([1]) }),
-          verdict(ran(master, 1, 'demote', 0), 2, 'promote'),
+          verdict(ran(master, 1, taskDemote, exitOk), 2, taskPromote),
         ),
       ],
       [
         'a failed stop after a failed demotion',
         differ(
-          verdict(ran(ran(unfenced, 1, 'demote', 1), 1, 'stop', 1), 2, 'promote'),
+          verdict(ran(ran(unfenced, 1, taskDemote, exitError), 1, taskStop, exitError), 2, taskPromote),
           MayBeActiveOn$({ kind: 'MayBeActiveOn', nodes: setOf<NodeId>([1]) }),
-          verdict(ran(unfenced, 1, 'stop', 1), 2, 'promote'),
+          verdict(ran(unfenced, 1, taskStop, exitError), 2, taskPromote),
         ),
       ],
     ],
@@ -520,7 +547,7 @@ function react(name: string): Reaction<GateExaminerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate-rules.mu:226 */
+/** spec/cluster/models/gate-rules.mu:237 */
 function onAskGate(x: GateExaminerWork): void {
   const { state } = x
   state.wrong = x.wrote(0, wrongExamples())
@@ -533,7 +560,7 @@ const settings: Settings<GateExaminerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 226, column: 16, text: 'wrong := Some(wrongExamples())', field: 'wrong' },
+  /* 0 */ { kind: 'assign', file, line: 237, column: 16, text: 'wrong := Some(wrongExamples())', field: 'wrong' },
 ]
 
 const rules: Rules<GateExaminerConfig, GateExaminerState> = {
@@ -545,7 +572,7 @@ const rules: Rules<GateExaminerConfig, GateExaminerState> = {
   draft: (before, write) => produce<GateExaminerState, Open<GateExaminerState>>(before, write),
 }
 
-/** spec/cluster/models/gate-rules.mu:222 */
+/** spec/cluster/models/gate-rules.mu:233 */
 export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   hears: AskGate,
   emits: never,
@@ -554,7 +581,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: 'c120b5678ede59b15c87321986229f367aaf6d4c491ed93d8c5948c3608f5083',
+  hash: '0f109bf1a95ecae6b3539091c510d9441d3d46eaa5efe4ca98f71f3ba288060c',
   config: settings.fields,
   phases: [],
   state: rules.state,

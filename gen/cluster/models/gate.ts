@@ -22,12 +22,23 @@ import { type Announced, AnnouncedShape, type CibWord } from '../../cluster/mess
 import type { Features } from '../../cluster/models/pairwise/features.ts'
 import { probe } from '../../cluster/models/world.ts'
 import type { Ending, Job } from '../../cluster/outcomes.ts'
+import {
+  exitError,
+  exitOk,
+  statusDone,
+  taskAsyncmon,
+  taskDemote,
+  taskMigrateTo,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 
 /** Checks `cluster/gate` against a faulty scheduler, and the comparison of plans against a faulty replica. */
 
 const file = 'spec/cluster/models/gate.mu'
 
-/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:118) */
+/** One member alone records a failure of the resource on node 1. (spec/cluster/models/gate.mu:120) */
 export type Mislead = Rec & { readonly kind: 'Mislead' }
 
 export const MisleadShape: RecordShape = { kind: 'record', name: 'Mislead', tag: true, fields: [] }
@@ -62,7 +73,7 @@ export const failingStop: Features = Features$({
   onFail: 'default',
   failureTimeout: false,
   change: 'none',
-  failing: 'stop',
+  failing: taskStop,
   everywhere: false,
   slowNode: 1,
 })
@@ -78,7 +89,7 @@ export const failingDemotion: Features = Features$({
   onFail: 'default',
   failureTimeout: false,
   change: 'none',
-  failing: 'demote',
+  failing: taskDemote,
   everywhere: false,
   slowNode: 1,
 })
@@ -94,7 +105,7 @@ export const failingMigration: Features = Features$({
   onFail: 'default',
   failureTimeout: false,
   change: 'none',
-  failing: 'migrate_to',
+  failing: taskMigrateTo,
   everywhere: false,
   slowNode: 2,
 })
@@ -115,14 +126,14 @@ export const opposites: Features = Features$({
   slowNode: 1,
 })
 
-/** spec/cluster/models/gate.mu:20 */
+/** spec/cluster/models/gate.mu:22 */
 export function startWeb(): Job {
-  return alter(probe, { task: 'start', expected: 0 })
+  return alter(probe, { task: taskStart, expected: exitOk })
 }
 
-/** spec/cluster/models/gate.mu:21 */
+/** spec/cluster/models/gate.mu:23 */
 export function promoteWeb(): Job {
-  return alter(startWeb(), { task: 'promote' })
+  return alter(startWeb(), { task: taskPromote })
 }
 
 export interface RefusalsConfig {}
@@ -160,7 +171,7 @@ function reactOfRefusals(name: string): Reaction<RefusalsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate.mu:27 */
+/** spec/cluster/models/gate.mu:29 */
 function onActivationRefused(x: RefusalsWork, node: NodeId): void {
   const { state } = x
   state.any = x.wrote(0, true)
@@ -173,7 +184,7 @@ const settingsOfRefusals: Settings<RefusalsConfig> = {
 }
 
 const sitesOfRefusals: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 27, column: 34, text: 'any := true', field: 'any' },
+  /* 0 */ { kind: 'assign', file, line: 29, column: 34, text: 'any := true', field: 'any' },
 ]
 
 const rulesOfRefusals: Rules<RefusalsConfig, RefusalsState> = {
@@ -185,12 +196,12 @@ const rulesOfRefusals: Rules<RefusalsConfig, RefusalsState> = {
   draft: (before, write) => produce<RefusalsState, Open<RefusalsState>>(before, write),
 }
 
-/** spec/cluster/models/gate.mu:23 */
+/** spec/cluster/models/gate.mu:25 */
 export const Refusals: Machine<RefusalsConfig, RefusalsState> = {
   kind: 'monitor',
   name: 'Refusals',
   module: 'cluster/models/gate',
-  hash: 'c093980b4121d769ddf9784742e486cd5d341be682a7a94ae1d2108dba12c114',
+  hash: '805a10dccee35c5112cf7c86ed817c38071c09cadbad1661badab7c15c7ab4b0',
   config: settingsOfRefusals.fields,
   phases: [],
   state: rulesOfRefusals.state,
@@ -239,14 +250,14 @@ function reactOfMisleader(name: string): Reaction<MisleaderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/gate.mu:121 */
+/** spec/cluster/models/gate.mu:123 */
 function onMislead(x: MisleaderWork): void {
   x.emit(Announced$({
     kind: 'Announced',
     word: Ran$({
       kind: 'Ran',
-      job: alter(startWeb(), { task: 'asyncmon' }),
-      ending: Ending$({ status: 0, code: 1, at: 0, reason: '' }),
+      job: alter(startWeb(), { task: taskAsyncmon }),
+      ending: Ending$({ status: statusDone, code: exitError, at: 0, reason: '' }),
     }),
     from: 1,
   }))
@@ -267,7 +278,7 @@ const rulesOfMisleader: Rules<MisleaderConfig, MisleaderState> = {
   draft: (before, write) => produce<MisleaderState, Open<MisleaderState>>(before, write),
 }
 
-/** spec/cluster/models/gate.mu:120 */
+/** spec/cluster/models/gate.mu:122 */
 export const Misleader: Machine<MisleaderConfig, MisleaderState, {
   hears: Mislead,
   emits: Announced,
@@ -276,7 +287,7 @@ export const Misleader: Machine<MisleaderConfig, MisleaderState, {
   kind: 'machine',
   name: 'Misleader',
   module: 'cluster/models/gate',
-  hash: '47e665c534ca90ec3e2a16c80a8718d8f56b7cd00d77795a5272904a8ab85363',
+  hash: '816586377c79748ab495aac16e72a840fe4380cb1af7574e35ea81d8f1db48f8',
   config: settingsOfMisleader.fields,
   phases: [],
   state: rulesOfMisleader.state,

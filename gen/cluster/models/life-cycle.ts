@@ -96,6 +96,8 @@ import {
 } from '../../cluster/replication/introductions.ts'
 import type { Revision } from '../../cluster/revisions.ts'
 import type { Cib, Constraint, Location } from '../../policy/cib.ts'
+import { exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
+import { unknown_ } from '../../policy/state.ts'
 import type { Rule } from '../../policy/values.ts'
 import { type Regular, RegularShape, type Ring, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
@@ -114,7 +116,7 @@ const { int, itemAt, min, nested, replaceAt, valueAt } = partialOps(file)
  * What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and
  * the old one runs on. `Misnamed`: its file swaps its name with that of node 1. `Rekeyed`: it gets a new key. The other cases are its
  * state folder: that of a cluster with another key, that of one with the very same files, or a damaged one.
- * (spec/cluster/models/life-cycle.mu:30)
+ * (spec/cluster/models/life-cycle.mu:32)
  */
 export type Overhaul =
   | 'Renamed'
@@ -125,34 +127,34 @@ export type Overhaul =
   | 'TwinFolder'
   | 'DamagedFolder'
 
-/** spec/cluster/models/life-cycle.mu:31 */
+/** spec/cluster/models/life-cycle.mu:33 */
 export type Prepare = Rec & { readonly kind: 'Prepare'; readonly overhaul: Overhaul }
 
 /**
  * An export whose nodes are right, have other ids, include a retired machine, or lack a member. The last sets `maintenance-mode`.
- * (spec/cluster/models/life-cycle.mu:34)
+ * (spec/cluster/models/life-cycle.mu:36)
  */
 export type Export = 'Current' | 'OtherIds' | 'OldName' | 'Fewer' | 'InMaintenance'
 
-/** spec/cluster/models/life-cycle.mu:35 */
+/** spec/cluster/models/life-cycle.mu:37 */
 export type LoadExport = Rec & { readonly kind: 'LoadExport'; readonly export: Export }
 
-/** A reload of a newer file, which gives id 3 to `z` or lacks it. (spec/cluster/models/life-cycle.mu:37) */
+/** A reload of a newer file, which gives id 3 to `z` or lacks it. (spec/cluster/models/life-cycle.mu:39) */
 export type ReloadFile = Rec & { readonly kind: 'ReloadFile'; readonly reuses: boolean }
 
-/** spec/cluster/models/life-cycle.mu:38 */
+/** spec/cluster/models/life-cycle.mu:40 */
 export type StopNode = Rec & { readonly kind: 'StopNode' }
 
 /**
  * The ground truth: a machine has booted as the emitting node, has started or stopped the resource, or was switched off as `node`.
- * (spec/cluster/models/life-cycle.mu:41)
+ * (spec/cluster/models/life-cycle.mu:43)
  */
 export type MachineBooted = Rec & { readonly kind: 'MachineBooted'; readonly name: string; readonly formerly: string }
 
-/** spec/cluster/models/life-cycle.mu:42 */
+/** spec/cluster/models/life-cycle.mu:44 */
 export type MachineRuns = Rec & { readonly kind: 'MachineRuns'; readonly name: string; readonly active: boolean }
 
-/** spec/cluster/models/life-cycle.mu:43 */
+/** spec/cluster/models/life-cycle.mu:45 */
 export type MachineFenced = Rec & { readonly kind: 'MachineFenced'; readonly name: string; readonly node: NodeId }
 
 export const OverhaulShape: EnumShape = {
@@ -271,30 +273,30 @@ export const shopHome: Home = Home$({ name: 'shop', keys: setOf<string>(['key'])
 
 export const dynamicList: Listing = Listing$({ dynamic: true, version: 0, ids: setOf<NodeId>([1, 2, 3]) })
 
-/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. (spec/cluster/models/life-cycle.mu:50) */
+/** A CIB whose resource avoids `a` and `b`. Its text names its cluster. (spec/cluster/models/life-cycle.mu:52) */
 export function cibWith(source: string, names: List<string>, hosts: SortedMap<NodeId, number>): Cluster {
   let cib: Cib = trial(names, true, List.of<number>())
   for (const h of indices(names).items) {
-    if (!among<string>(itemAt(names, h, '53:8'), 'a', 'b')) {
+    if (!among<string>(itemAt(names, h, '55:8'), 'a', 'b')) {
       cib = alter(cib, {
         nodes: replaceAt(
           cib.nodes,
           h,
-          alter(itemAt(cib.nodes, h, '54:7'), {
+          alter(itemAt(cib.nodes, h, '56:7'), {
             permanent: replaceAt(
-              itemAt(cib.nodes, h, '54:7').permanent,
+              itemAt(cib.nodes, h, '56:7').permanent,
               0,
-              alter(itemAt(itemAt(cib.nodes, h, '54:7').permanent, 0, '54:7'), {
+              alter(itemAt(itemAt(cib.nodes, h, '56:7').permanent, 0, '56:7'), {
                 values: put(
-                  itemAt(itemAt(cib.nodes, h, '54:7').permanent, 0, '54:7').values,
+                  itemAt(itemAt(cib.nodes, h, '56:7').permanent, 0, '56:7').values,
                   'liked',
                   alter(value('', null, null), { score: 9 }),
                 ),
               }),
-              '54:7',
+              '56:7',
             ),
           }),
-          '54:7',
+          '56:7',
         ),
       })
     }
@@ -306,7 +308,7 @@ export function cibWith(source: string, names: List<string>, hosts: SortedMap<No
         _1: Location$({
           name: '',
           resource: 0,
-          role: 0,
+          role: unknown_,
           rule: Known$({ kind: 'Known', holds: true }),
           score: 0,
           attribute: 'liked',
@@ -318,7 +320,7 @@ export function cibWith(source: string, names: List<string>, hosts: SortedMap<No
   return Cluster$({ source, cib, hosts })
 }
 
-/** The exports as release 0.4.2 compiled and stored them. (spec/cluster/models/life-cycle.mu:74) */
+/** The exports as release 0.4.2 compiled and stored them. (spec/cluster/models/life-cycle.mu:76) */
 export function exported(export2: Export): Cluster {
   return nested(
     () => {
@@ -340,11 +342,11 @@ export function exported(export2: Export): Cluster {
       if (export2 === 'InMaintenance') return withOption(exported('Current'), 'maintenance-mode', true)
       return cibWith('shop', List.of<string>('a', 'b'), mapOf<NodeId, number>([[1, 0], [2, 1]]))
     },
-    '74:1',
+    '76:1',
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:82 */
+/** spec/cluster/models/life-cycle.mu:84 */
 export function storedAs(cluster: Cluster, seq: number): Stored {
   const lineage = List.of<Revision>(Revision$({ ring: Ring$({ rep: 1, seq }), epoch: 1 }))
   return Stored$({
@@ -360,7 +362,7 @@ export function storedAs(cluster: Cluster, seq: number): Stored {
   })
 }
 
-/** spec/cluster/models/life-cycle.mu:262 */
+/** spec/cluster/models/life-cycle.mu:271 */
 export function firstCib(): Cluster {
   return alter(exported('Current'), { source: 'first' })
 }
@@ -398,7 +400,7 @@ const fences: Named = fences$({ kind: 'fences' })
 /** The state before `start`. */
 function freshOfInstallation({ config, self }: InstallationGiven): InstallationState {
   return {
-    name: valueAt(machines, self, '106:18'),
+    name: valueAt(machines, self, '108:18'),
     listed: machines,
     version: 0,
     key: 'key',
@@ -456,13 +458,13 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:124 */
+/** spec/cluster/models/life-cycle.mu:126 */
 function onPrepare(x: InstallationWork, { overhaul }: Prepare): void {
   const { state } = x
   state.planned = x.wrote(16, overhaul)
 }
 
-/** spec/cluster/models/life-cycle.mu:125 */
+/** spec/cluster/models/life-cycle.mu:127 */
 function onStart(x: InstallationWork): void {
   const { state } = x
   const formerly: string = state.planned === 'Replaced' ? 'z' : state.name
@@ -479,36 +481,36 @@ function onStart(x: InstallationWork): void {
   } else {}
 }
 
-/** spec/cluster/models/life-cycle.mu:152 */
+/** spec/cluster/models/life-cycle.mu:154 */
 function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
   const { state } = x
   state.disk = x.wrote(18, stored)
 }
 
-/** spec/cluster/models/life-cycle.mu:153 */
+/** spec/cluster/models/life-cycle.mu:155 */
 function onSaveHome(x: InstallationWork, { home }: SaveHome): void {
   const { state } = x
   state.diskHome = x.wrote(19, home)
 }
 
-/** spec/cluster/models/life-cycle.mu:154 */
+/** spec/cluster/models/life-cycle.mu:156 */
 function onFirstCib(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:155 */
+/** spec/cluster/models/life-cycle.mu:157 */
 function onSynchronized(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:170 */
+/** spec/cluster/models/life-cycle.mu:172 */
 function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   const { config, state } = x
   state.listed = x.wrote(
     20,
     reuses ? merge(state.listed, mapOf<NodeId, string>([[3, 'z']])) : dropKeys(state.listed, setOf<NodeId>([3])),
   )
-  state.version = x.wrote(21, int(state.version + 1, '172:16'))
+  state.version = x.wrote(21, int(state.version + 1, '174:16'))
   x.emit(Relisted$({
     kind: 'Relisted',
     listing: Listing$({ dynamic: config.dynamic, version: state.version, ids: keysOf(state.listed) }),
@@ -517,12 +519,12 @@ function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:176 */
+/** spec/cluster/models/life-cycle.mu:178 */
 function onStopNode(x: InstallationWork): void {
   x.emit(Ask$({ kind: 'Ask', id: 2, order: Retire$({ kind: 'Retire' }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:177 */
+/** spec/cluster/models/life-cycle.mu:179 */
 function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): void {
   x.emit(SupplyCib$({ kind: 'SupplyCib', cluster: exported(export2) }))
   x.emit(Ask$({
@@ -532,7 +534,7 @@ function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): voi
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:182 */
+/** spec/cluster/models/life-cycle.mu:184 */
 function onView(x: InstallationWork, { members }: View): void {
   const { state } = x
   state.view = x.wrote(22, members)
@@ -542,12 +544,12 @@ function onView(x: InstallationWork, { members }: View): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:189 */
+/** spec/cluster/models/life-cycle.mu:191 */
 function onAnnounce(x: InstallationWork, { word: msg }: Announce): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: msg }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:190 */
+/** spec/cluster/models/life-cycle.mu:192 */
 function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -555,10 +557,10 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(25, Math.max(state.highest, int(seq + 1, '194:33')))
+    state.highest = x.wrote(25, Math.max(state.highest, int(seq + 1, '196:33')))
     state.silent = x.wrote(26, without(state.silent, setOf<NodeId>([from2])))
     if (!x.asked(27, size(state.silent) === 0)) return x.refuse(27) // some members have not proposed a number yet
-    const ring = Ring$({ rep: min(state.view, '197:30'), seq: state.highest })
+    const ring = Ring$({ rep: min(state.view, '199:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -572,28 +574,33 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:204 */
+/** spec/cluster/models/life-cycle.mu:206 */
 function onRun(x: InstallationWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(28, job.task !== 'monitor')) {
-    state.active = x.wrote(29, job.task === 'start')
+  if (x.asked(28, job.task !== taskMonitor)) {
+    state.active = x.wrote(29, job.task === taskStart)
     x.emit(MachineRuns$({ kind: 'MachineRuns', name: state.name, active: state.active }))
   }
   x.emit(Ended$({
     kind: 'Ended',
     job,
-    ending: Ending$({ status: 0, code: state.active || job.task === 'stop' ? 0 : 7, at: 0, reason: '' }),
+    ending: Ending$({
+      status: statusDone,
+      code: state.active || job.task === taskStop ? exitOk : exitNotRunning,
+      at: 0,
+      reason: '',
+    }),
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:211 */
+/** spec/cluster/models/life-cycle.mu:220 */
 function onFencingWanted(x: InstallationWork, { node, request }: FencingWanted): void {
   const { state } = x
   state.targets = x.wrote(30, put(state.targets, node, request.name))
   x.arm(fences, 5000)
 }
 
-/** spec/cluster/models/life-cycle.mu:215 */
+/** spec/cluster/models/life-cycle.mu:224 */
 function onFences(x: InstallationWork): void {
   const { state } = x
   for (const [node, target] of pairs(state.targets)) {
@@ -603,7 +610,7 @@ function onFences(x: InstallationWork): void {
   state.targets = x.wrote(31, emptyMap<NodeId, string>())
 }
 
-/** spec/cluster/models/life-cycle.mu:133 */
+/** spec/cluster/models/life-cycle.mu:135 */
 function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   const { self, state } = x
   if (x.asked(0, among<Overhaul>(overhaul, 'Renamed', 'Replaced'))) {
@@ -618,7 +625,7 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
     state.key = x.wrote(7, 'new key')
   }
   if (x.asked(8, among<Overhaul>(overhaul, 'ForeignFolder', 'TwinFolder'))) {
-    state.highest = x.wrote(9, int(state.highest + 2, '142:18'))
+    state.highest = x.wrote(9, int(state.highest + 2, '144:18'))
     state.disk = x.wrote(10, storedAs(alter(exported('Current'), { source: 'staging' }), state.highest))
     state.diskHome = x.wrote(
       11,
@@ -632,7 +639,7 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:156 */
+/** spec/cluster/models/life-cycle.mu:158 */
 function describe(x: InstallationWork): void {
   const { config, state } = x
   const names = mapValues(
@@ -668,38 +675,38 @@ const settingsOfInstallation: Settings<InstallationConfig> = {
 }
 
 const sitesOfInstallation: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 134, column: 8, text: 'overhaul in { Renamed, Replaced }' },
-  /* 1 */ { kind: 'assign', file, line: 135, column: 7, text: 'name := "z"', field: 'name' },
-  /* 2 */ { kind: 'assign', file, line: 136, column: 7, text: 'listed[self] := name', field: 'listed' },
-  /* 3 */ { kind: 'assign', file, line: 137, column: 7, text: 'version := 1', field: 'version' },
-  /* 4 */ { kind: 'if', file, line: 139, column: 8, text: 'overhaul == Misnamed' },
-  /* 5 */ { kind: 'assign', file, line: 139, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
-  /* 6 */ { kind: 'if', file, line: 140, column: 8, text: 'overhaul == Rekeyed' },
-  /* 7 */ { kind: 'assign', file, line: 140, column: 30, text: 'key := "new key"', field: 'key' },
-  /* 8 */ { kind: 'if', file, line: 141, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
-  /* 9 */ { kind: 'assign', file, line: 142, column: 7, text: 'highest := highest + 2', field: 'highest' },
-  /* 10 */ { kind: 'assign', file, line: 143, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
-  /* 11 */ { kind: 'assign', file, line: 144, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
-  /* 12 */ { kind: 'if', file, line: 146, column: 8, text: 'overhaul in { Replaced, DamagedFolder }' },
-  /* 13 */ { kind: 'assign', file, line: 147, column: 7, text: 'disk := None', field: 'disk' },
-  /* 14 */ { kind: 'assign', file, line: 148, column: 7, text: 'diskHome := None', field: 'diskHome' },
-  /* 15 */ { kind: 'assign', file, line: 149, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
-  /* 16 */ { kind: 'assign', file, line: 124, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
-  /* 17 */ { kind: 'assign', file, line: 128, column: 5, text: 'planned := None', field: 'planned' },
-  /* 18 */ { kind: 'assign', file, line: 152, column: 24, text: 'disk := Some(stored)', field: 'disk' },
-  /* 19 */ { kind: 'assign', file, line: 153, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
-  /* 20 */ { kind: 'assign', file, line: 171, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
-  /* 21 */ { kind: 'assign', file, line: 172, column: 5, text: 'version := version + 1', field: 'version' },
-  /* 22 */ { kind: 'assign', file, line: 183, column: 5, text: 'view := members', field: 'view' },
-  /* 23 */ { kind: 'assign', file, line: 184, column: 5, text: 'silent := members', field: 'silent' },
-  /* 24 */ { kind: 'assign', file, line: 185, column: 5, text: 'targets := {}', field: 'targets' },
-  /* 25 */ { kind: 'assign', file, line: 194, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 26 */ { kind: 'assign', file, line: 195, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 27 */ { kind: 'when', file, line: 196, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 28 */ { kind: 'if', file, line: 205, column: 8, text: 'job.task != "monitor"' },
-  /* 29 */ { kind: 'assign', file, line: 206, column: 7, text: 'active := job.task == "start"', field: 'active' },
-  /* 30 */ { kind: 'assign', file, line: 212, column: 5, text: 'targets[node] := request.name', field: 'targets' },
-  /* 31 */ { kind: 'assign', file, line: 220, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 0 */ { kind: 'if', file, line: 136, column: 8, text: 'overhaul in { Renamed, Replaced }' },
+  /* 1 */ { kind: 'assign', file, line: 137, column: 7, text: 'name := "z"', field: 'name' },
+  /* 2 */ { kind: 'assign', file, line: 138, column: 7, text: 'listed[self] := name', field: 'listed' },
+  /* 3 */ { kind: 'assign', file, line: 139, column: 7, text: 'version := 1', field: 'version' },
+  /* 4 */ { kind: 'if', file, line: 141, column: 8, text: 'overhaul == Misnamed' },
+  /* 5 */ { kind: 'assign', file, line: 141, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
+  /* 6 */ { kind: 'if', file, line: 142, column: 8, text: 'overhaul == Rekeyed' },
+  /* 7 */ { kind: 'assign', file, line: 142, column: 30, text: 'key := "new key"', field: 'key' },
+  /* 8 */ { kind: 'if', file, line: 143, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
+  /* 9 */ { kind: 'assign', file, line: 144, column: 7, text: 'highest := highest + 2', field: 'highest' },
+  /* 10 */ { kind: 'assign', file, line: 145, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
+  /* 11 */ { kind: 'assign', file, line: 146, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
+  /* 12 */ { kind: 'if', file, line: 148, column: 8, text: 'overhaul in { Replaced, DamagedFolder }' },
+  /* 13 */ { kind: 'assign', file, line: 149, column: 7, text: 'disk := None', field: 'disk' },
+  /* 14 */ { kind: 'assign', file, line: 150, column: 7, text: 'diskHome := None', field: 'diskHome' },
+  /* 15 */ { kind: 'assign', file, line: 151, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
+  /* 16 */ { kind: 'assign', file, line: 126, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
+  /* 17 */ { kind: 'assign', file, line: 130, column: 5, text: 'planned := None', field: 'planned' },
+  /* 18 */ { kind: 'assign', file, line: 154, column: 24, text: 'disk := Some(stored)', field: 'disk' },
+  /* 19 */ { kind: 'assign', file, line: 155, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
+  /* 20 */ { kind: 'assign', file, line: 173, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
+  /* 21 */ { kind: 'assign', file, line: 174, column: 5, text: 'version := version + 1', field: 'version' },
+  /* 22 */ { kind: 'assign', file, line: 185, column: 5, text: 'view := members', field: 'view' },
+  /* 23 */ { kind: 'assign', file, line: 186, column: 5, text: 'silent := members', field: 'silent' },
+  /* 24 */ { kind: 'assign', file, line: 187, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 25 */ { kind: 'assign', file, line: 196, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 26 */ { kind: 'assign', file, line: 197, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 27 */ { kind: 'when', file, line: 198, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
+  /* 28 */ { kind: 'if', file, line: 207, column: 8, text: 'job.task != taskMonitor' },
+  /* 29 */ { kind: 'assign', file, line: 208, column: 7, text: 'active := job.task == taskStart', field: 'active' },
+  /* 30 */ { kind: 'assign', file, line: 221, column: 5, text: 'targets[node] := request.name', field: 'targets' },
+  /* 31 */ { kind: 'assign', file, line: 229, column: 5, text: 'targets := {}', field: 'targets' },
 ]
 
 const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
@@ -725,7 +732,7 @@ const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
 
 /**
  * A machine with its files, its state folder, its agent and its end of the ring. A crash leaves its resource running.
- * (spec/cluster/models/life-cycle.mu:98)
+ * (spec/cluster/models/life-cycle.mu:100)
  */
 export const Installation: Machine<InstallationConfig, InstallationState, {
   hears: Prepare
@@ -762,7 +769,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
   kind: 'machine',
   name: 'Installation',
   module: 'cluster/models/life-cycle',
-  hash: '87f319f5a1b469d851e978a7f38ff6e069c4c2df59b55f7fdde06fc02b831b07',
+  hash: '291628b988f724ddf5aa8422b70290913252fce324ae8da584796df37a763570',
   config: settingsOfInstallation.fields,
   phases: [],
   state: rulesOfInstallation.state,
@@ -861,14 +868,14 @@ function reactOfMachines(name: string): Reaction<MachinesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:234 */
+/** spec/cluster/models/life-cycle.mu:243 */
 function onMachineBooted(x: MachinesWork, { name: name2, formerly }: MachineBooted, node: NodeId): void {
   const { state } = x
   state.booted = x.wrote(0, put(state.booted, node, name2))
   state.running = x.wrote(1, without(state.running, setOf<string>([formerly])))
 }
 
-/** spec/cluster/models/life-cycle.mu:238 */
+/** spec/cluster/models/life-cycle.mu:247 */
 function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, node: NodeId): void {
   const { state } = x
   state.running = x.wrote(
@@ -878,33 +885,33 @@ function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, no
   x.assert(3, 'once', size(state.running) <= 1)
 }
 
-/** spec/cluster/models/life-cycle.mu:242 */
+/** spec/cluster/models/life-cycle.mu:251 */
 function onMachineFenced(x: MachinesWork, { name: name2, node: target }: MachineFenced, node: NodeId): void {
   const { state } = x
   x.assert(
     4,
     'fencesThatMachine',
     has(state.serving, target)
-      ? name2 === valueAt(state.serving, target, '243:65')
-      : among<string>(name2, valueAt(machines, target, '243:96'), 'z'),
+      ? name2 === valueAt(state.serving, target, '252:65')
+      : among<string>(name2, valueAt(machines, target, '252:96'), 'z'),
   )
   state.running = x.wrote(5, without(state.running, setOf<string>([name2])))
 }
 
-/** spec/cluster/models/life-cycle.mu:246 */
+/** spec/cluster/models/life-cycle.mu:255 */
 function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, cluster.cib.quorate)) return x.refuse(6) // nothing starts without quorum
-  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '248:22')))
+  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '257:22')))
   x.assert(
     8,
     'oneNodeEach',
-    itemAt(cluster.cib.nodes, host, '249:25').name === valueAt(state.booted, node, '249:57') &&
+    itemAt(cluster.cib.nodes, host, '258:25').name === valueAt(state.booted, node, '258:57') &&
       size(cluster.cib.nodes) === size(cluster.hosts),
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:251 */
+/** spec/cluster/models/life-cycle.mu:260 */
 function onTurnedAway(x: MachinesWork, node: NodeId): void {
   const { state } = x
   state.turnedAway = x.wrote(9, true)
@@ -917,16 +924,16 @@ const settingsOfMachines: Settings<MachinesConfig> = {
 }
 
 const sitesOfMachines: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 235, column: 5, text: 'booted[node] := name', field: 'booted' },
-  /* 1 */ { kind: 'assign', file, line: 236, column: 5, text: 'running := running - { formerly }', field: 'running' },
-  /* 2 */ { kind: 'assign', file, line: 239, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
-  /* 3 */ { kind: 'assert', file, line: 240, column: 18, text: 'size(running) <= 1' },
-  /* 4 */ { kind: 'assert', file, line: 243, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
-  /* 5 */ { kind: 'assign', file, line: 244, column: 5, text: 'running := running - { name }', field: 'running' },
-  /* 6 */ { kind: 'when', file, line: 247, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 7 */ { kind: 'assign', file, line: 248, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
-  /* 8 */ { kind: 'assert', file, line: 249, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
-  /* 9 */ { kind: 'assign', file, line: 251, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
+  /* 0 */ { kind: 'assign', file, line: 244, column: 5, text: 'booted[node] := name', field: 'booted' },
+  /* 1 */ { kind: 'assign', file, line: 245, column: 5, text: 'running := running - { formerly }', field: 'running' },
+  /* 2 */ { kind: 'assign', file, line: 248, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
+  /* 3 */ { kind: 'assert', file, line: 249, column: 18, text: 'size(running) <= 1' },
+  /* 4 */ { kind: 'assert', file, line: 252, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
+  /* 5 */ { kind: 'assign', file, line: 253, column: 5, text: 'running := running - { name }', field: 'running' },
+  /* 6 */ { kind: 'when', file, line: 256, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 7 */ { kind: 'assign', file, line: 257, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
+  /* 8 */ { kind: 'assert', file, line: 258, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
+  /* 9 */ { kind: 'assign', file, line: 260, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
 ]
 
 const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
@@ -941,12 +948,12 @@ const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
   draft: (before, write) => produce<MachinesState, Open<MachinesState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:226 */
+/** spec/cluster/models/life-cycle.mu:235 */
 export const Machines: Machine<MachinesConfig, MachinesState> = {
   kind: 'monitor',
   name: 'Machines',
   module: 'cluster/models/life-cycle',
-  hash: 'ee955166dec0165640ad15f2b50588473cf1de32b5046ccaa8cf8a54d4f04d66',
+  hash: 'c1582e0702e8e02a3fd4a2d52cb9d105c3871cc94567c66ecf19c87834bd4b0b',
   config: settingsOfMachines.fields,
   phases: [],
   state: rulesOfMachines.state,
@@ -995,7 +1002,7 @@ function reactOfFolders(name: string): Reaction<FoldersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:255 */
+/** spec/cluster/models/life-cycle.mu:264 */
 function onPlannedOfFolders(x: FoldersWork, { cluster }: Planned, node: NodeId): void {
   if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
   x.assert(1, 'ownCibOnly', cluster.source !== 'staging')
@@ -1009,9 +1016,9 @@ const settingsOfFolders: Settings<FoldersConfig> = {
 }
 
 const sitesOfFolders: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 256, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 257, column: 24, text: 'cluster.source != "staging"' },
-  /* 2 */ { kind: 'assert', file, line: 258, column: 29, text: 'cluster.source != "first"' },
+  /* 0 */ { kind: 'when', file, line: 265, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 266, column: 24, text: 'cluster.source != "staging"' },
+  /* 2 */ { kind: 'assert', file, line: 267, column: 29, text: 'cluster.source != "first"' },
 ]
 
 const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
@@ -1021,12 +1028,12 @@ const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
   draft: (before, write) => produce<FoldersState, Open<FoldersState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:254 */
+/** spec/cluster/models/life-cycle.mu:263 */
 export const Folders: Machine<FoldersConfig, FoldersState> = {
   kind: 'monitor',
   name: 'Folders',
   module: 'cluster/models/life-cycle',
-  hash: 'f70250b2333f7f60a6d148b25bd25207245b44c4fc97dbaa0458f58aa23c15ee',
+  hash: '2f757423676120235f0b1fb09b48c0b441075979d3ea300d90459bbd770eaa27',
   config: settingsOfFolders.fields,
   phases: [],
   state: rulesOfFolders.state,
@@ -1075,12 +1082,12 @@ function reactOfSupplied(name: string): Reaction<SuppliedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:387 */
+/** spec/cluster/models/life-cycle.mu:396 */
 function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId): void {
   x.assert(
     0,
     'keepsListed',
-    itemAt(stored.current.lineage, 0, '388:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
+    itemAt(stored.current.lineage, 0, '397:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
   )
 }
 
@@ -1091,7 +1098,7 @@ const settingsOfSupplied: Settings<SuppliedConfig> = {
 }
 
 const sitesOfSupplied: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 388, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
+  /* 0 */ { kind: 'assert', file, line: 397, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
 ]
 
 const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
@@ -1101,12 +1108,12 @@ const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
   draft: (before, write) => produce<SuppliedState, Open<SuppliedState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:386 */
+/** spec/cluster/models/life-cycle.mu:395 */
 export const Supplied: Machine<SuppliedConfig, SuppliedState> = {
   kind: 'monitor',
   name: 'Supplied',
   module: 'cluster/models/life-cycle',
-  hash: 'cb2f64439ba5cdba956891e460d671f1e05c873b78bb497b3a02271f77e5ee45',
+  hash: '07b2a8646ae2874058ff22998435f939372f6c65231993ba88d1b04891be1ef0',
   config: settingsOfSupplied.fields,
   phases: [],
   state: rulesOfSupplied.state,

@@ -46,6 +46,19 @@ import { type Command, CommandShape, type Fail, FailShape, labelIn } from '../..
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { type PoweredOff, PoweredOffShape, type PoweredOn, PoweredOnShape } from '../../cluster/properties.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
+import {
+  exitError,
+  exitNotRunning,
+  exitOk,
+  statusDone,
+  taskExpect,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskReloadAgent,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import type { Value } from '../../policy/values.ts'
 
 /**
@@ -55,7 +68,7 @@ import type { Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/migration.mu'
 const { int, itemAt, replaceAt } = partialOps(file)
 
-/** `definition` is the label of the call's parameters. (spec/cluster/models/migration.mu:18) */
+/** `definition` is the label of the call's parameters. (spec/cluster/models/migration.mu:20) */
 export type GuestCall = Rec & {
   readonly kind: 'GuestCall'
   readonly job: Job
@@ -63,7 +76,7 @@ export type GuestCall = Rec & {
   readonly definition: string
 }
 
-/** spec/cluster/models/migration.mu:19 */
+/** spec/cluster/models/migration.mu:21 */
 export type GuestResult = Rec & {
   readonly kind: 'GuestResult'
   readonly job: Job
@@ -73,11 +86,11 @@ export type GuestResult = Rec & {
 
 /**
  * Puts the node into standby. A model can bound it apart from another `Command`.
- * (spec/cluster/models/migration.mu:22)
+ * (spec/cluster/models/migration.mu:24)
  */
 export type Evacuate = Rec & { readonly kind: 'Evacuate' }
 
-/** spec/cluster/models/migration.mu:23 */
+/** spec/cluster/models/migration.mu:25 */
 export type DeleteGuest = Rec & { readonly kind: 'DeleteGuest' }
 
 export const GuestCallShape: RecordShape = {
@@ -116,7 +129,7 @@ const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 const GuestCall$ = maker<GuestCall>('kind', 'job', 'target', 'definition')
 
-/** spec/cluster/models/migration.mu:25 */
+/** spec/cluster/models/migration.mu:27 */
 export function migrating(given2: Cluster): Cluster {
   return alter(given2, {
     cib: alter(given2.cib, {
@@ -127,13 +140,13 @@ export function migrating(given2: Cluster): Cluster {
 
 /**
  * The guest, and an address that is ordered after it. Both start on node 1.
- * (spec/cluster/models/migration.mu:241)
+ * (spec/cluster/models/migration.mu:243)
  */
 export function withDependent(count: number): Cluster {
-  return migrating(preferring(withAddressAfter(sized(count), 'start'), 1, 'a'))
+  return migrating(preferring(withAddressAfter(sized(count), taskStart), 1, 'a'))
 }
 
-/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:282) */
+/** The guest has another agent, and node 1 is in standby. (spec/cluster/models/migration.mu:284) */
 export function withNewAgent(given2: Cluster): Cluster {
   let cluster: Cluster = onStandby(given2)
   cluster = alter(cluster, {
@@ -141,15 +154,15 @@ export function withNewAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         0,
-        alter(itemAt(cluster.cib.resources, 0, '284:3'), { type: 'Other' }),
-        '284:3',
+        alter(itemAt(cluster.cib.resources, 0, '286:3'), { type: 'Other' }),
+        '286:3',
       ),
     }),
   })
   return cluster
 }
 
-/** spec/cluster/models/migration.mu:287 */
+/** spec/cluster/models/migration.mu:289 */
 export function onStandby(given2: Cluster): Cluster {
   let cluster: Cluster = given2
   cluster = alter(cluster, {
@@ -157,13 +170,13 @@ export function onStandby(given2: Cluster): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '289:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '291:3'), {
           permanent: concat(
             set(mapOf<string, Value>([['standby', value('true', true, null)]])),
-            itemAt(given2.cib.nodes, 0, '289:91').permanent,
+            itemAt(given2.cib.nodes, 0, '291:91').permanent,
           ),
         }),
-        '289:3',
+        '291:3',
       ),
     }),
   })
@@ -172,11 +185,11 @@ export function onStandby(given2: Cluster): Cluster {
 
 /**
  * The guest as the only instance of an anonymous clone, with a monitor. It starts on node 2, and moves to node 1, whose history the
- * scheduler reads first. (spec/cluster/models/migration.mu:306)
+ * scheduler reads first. (spec/cluster/models/migration.mu:308)
  */
 export function guestClone(count: number): Cluster {
   const cib = trial(take(List.of<string>('b', 'a', 'c'), count), true, List.of<number>(10000))
-  const guest = itemAt(cib.resources, 0, '308:15')
+  const guest = itemAt(cib.resources, 0, '310:15')
   const meta = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1 })]]))
   const clone = alter(guest, {
     name: 'guests',
@@ -247,55 +260,74 @@ function reactOfHypervisors(name: string): Reaction<HypervisorsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:41 */
+/** spec/cluster/models/migration.mu:43 */
 function onFail(x: HypervisorsWork): void {
   const { state } = x
   state.failing = x.wrote(0, true)
 }
 
-/** spec/cluster/models/migration.mu:42 */
+/** spec/cluster/models/migration.mu:44 */
 function onPoweredOff(x: HypervisorsWork, { machine }: PoweredOff): void {
   const { state } = x
   state.guests = x.wrote(1, without(state.guests, setOf<NodeId>([machine])))
   state.unpowered = x.wrote(2, union(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:46 */
+/** spec/cluster/models/migration.mu:48 */
 function onPoweredOn(x: HypervisorsWork, { machine }: PoweredOn): void {
   const { state } = x
   state.unpowered = x.wrote(3, without(state.unpowered, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/models/migration.mu:47 */
+/** spec/cluster/models/migration.mu:49 */
 function onGuestCall(x: HypervisorsWork, { job, target, definition }: GuestCall, peer: NodeId): void {
   const { state } = x
   if (!x.asked(4, !has(state.unpowered, peer))) return x.refuse(4) // it has no power
   const found = has(state.guests, peer) && definition === state.startedAs
-  let code: number = 0
-  const it = job.task
-  if (it === 'start') {
-    state.overlooked = x.wrote(5, size(state.guests) !== 0)
-    state.guests = x.wrote(6, union(state.guests, setOf<NodeId>([peer])))
-    state.starts = x.wrote(7, int(state.starts + 1, '55:19'))
-    state.startedAs = x.wrote(8, definition)
-  } else if (it === 'reload-agent') {
-    state.reloaded = x.wrote(9, true)
-  } else if (it === 'stop') {
-    if (x.asked(10, found)) {
-      state.guests = x.wrote(11, without(state.guests, setOf<NodeId>([peer])))
+  let code: number = exitOk
+  const t = job.task
+  matched: {
+    {
+      if (x.asked(5, t === taskStart)) {
+        state.overlooked = x.wrote(6, size(state.guests) !== 0)
+        state.guests = x.wrote(7, union(state.guests, setOf<NodeId>([peer])))
+        state.starts = x.wrote(8, int(state.starts + 1, '57:19'))
+        state.startedAs = x.wrote(9, definition)
+        break matched
+      }
     }
-  } else if (it === 'migrate_to') {
-    if (x.asked(12, has(state.guests, peer) && !has(state.unpowered, target))) {
-      state.guests = x.wrote(13, union(without(state.guests, setOf<NodeId>([peer])), setOf<NodeId>([target])))
-    } else {
-      code = 1
+    {
+      if (x.asked(10, t === taskReloadAgent)) {
+        state.reloaded = x.wrote(11, true)
+        break matched
+      }
     }
-  } else {
-    code = found ? 0 : 7
+    {
+      if (x.asked(12, t === taskStop)) {
+        if (x.asked(13, found)) {
+          state.guests = x.wrote(14, without(state.guests, setOf<NodeId>([peer])))
+        }
+        break matched
+      }
+    }
+    {
+      if (x.asked(15, t === taskMigrateTo)) {
+        if (x.asked(16, has(state.guests, peer) && !has(state.unpowered, target))) {
+          state.guests = x.wrote(17, union(without(state.guests, setOf<NodeId>([peer])), setOf<NodeId>([target])))
+        } else {
+          code = exitError
+        }
+        break matched
+      }
+    }
+    {
+      code = found ? exitOk : exitNotRunning
+      break matched
+    }
   }
-  if (x.asked(14, state.failing && among<string>(job.task, 'migrate_to', 'migrate_from'))) {
-    state.failing = x.wrote(15, false)
-    code = 1
+  if (x.asked(18, state.failing && among<string>(job.task, taskMigrateTo, taskMigrateFrom))) {
+    state.failing = x.wrote(19, false)
+    code = exitError
   }
   x.send(GuestResult$({ kind: 'GuestResult', job, code, definition }), peer)
 }
@@ -307,22 +339,26 @@ const settingsOfHypervisors: Settings<HypervisorsConfig> = {
 }
 
 const sitesOfHypervisors: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 41, column: 13, text: 'failing := true', field: 'failing' },
-  /* 1 */ { kind: 'assign', file, line: 43, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
-  /* 2 */ { kind: 'assign', file, line: 44, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
-  /* 3 */ { kind: 'assign', file, line: 46, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
-  /* 4 */ { kind: 'when', file, line: 48, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
-  /* 5 */ { kind: 'assign', file, line: 53, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
-  /* 6 */ { kind: 'assign', file, line: 54, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
-  /* 7 */ { kind: 'assign', file, line: 55, column: 9, text: 'starts := starts + 1', field: 'starts' },
-  /* 8 */ { kind: 'assign', file, line: 56, column: 9, text: 'startedAs := definition', field: 'startedAs' },
-  /* 9 */ { kind: 'assign', file, line: 58, column: 25, text: 'reloaded := true', field: 'reloaded' },
-  /* 10 */ { kind: 'if', file, line: 59, column: 20, text: 'found' },
-  /* 11 */ { kind: 'assign', file, line: 59, column: 28, text: 'guests := guests - { peer }', field: 'guests' },
-  /* 12 */ { kind: 'if', file, line: 60, column: 26, text: 'peer in guests and target not in unpowered' },
-  /* 13 */ { kind: 'assign', file, line: 61, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
-  /* 14 */ { kind: 'if', file, line: 67, column: 8, text: 'failing and job.task in { "migrate_to", "migrate_from" }' },
-  /* 15 */ { kind: 'assign', file, line: 68, column: 7, text: 'failing := false', field: 'failing' },
+  /* 0 */ { kind: 'assign', file, line: 43, column: 13, text: 'failing := true', field: 'failing' },
+  /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'guests := guests - { machine }', field: 'guests' },
+  /* 2 */ { kind: 'assign', file, line: 46, column: 5, text: 'unpowered := unpowered + { machine }', field: 'unpowered' },
+  /* 3 */ { kind: 'assign', file, line: 48, column: 27, text: 'unpowered := unpowered - { machine }', field: 'unpowered' },
+  /* 4 */ { kind: 'when', file, line: 50, column: 10, text: 'peer not in unpowered', reason: 'it has no power' },
+  /* 5 */ { kind: 'where', file, line: 54, column: 15, text: 't == taskStart' },
+  /* 6 */ { kind: 'assign', file, line: 55, column: 9, text: 'overlooked := guests != {}', field: 'overlooked' },
+  /* 7 */ { kind: 'assign', file, line: 56, column: 9, text: 'guests := guests + { peer }', field: 'guests' },
+  /* 8 */ { kind: 'assign', file, line: 57, column: 9, text: 'starts := starts + 1', field: 'starts' },
+  /* 9 */ { kind: 'assign', file, line: 58, column: 9, text: 'startedAs := definition', field: 'startedAs' },
+  /* 10 */ { kind: 'where', file, line: 60, column: 15, text: 't == taskReloadAgent' },
+  /* 11 */ { kind: 'assign', file, line: 60, column: 39, text: 'reloaded := true', field: 'reloaded' },
+  /* 12 */ { kind: 'where', file, line: 61, column: 15, text: 't == taskStop' },
+  /* 13 */ { kind: 'if', file, line: 61, column: 35, text: 'found' },
+  /* 14 */ { kind: 'assign', file, line: 61, column: 43, text: 'guests := guests - { peer }', field: 'guests' },
+  /* 15 */ { kind: 'where', file, line: 62, column: 15, text: 't == taskMigrateTo' },
+  /* 16 */ { kind: 'if', file, line: 62, column: 40, text: 'peer in guests and target not in unpowered' },
+  /* 17 */ { kind: 'assign', file, line: 63, column: 9, text: 'guests := guests - { peer } + { target }', field: 'guests' },
+  /* 18 */ { kind: 'if', file, line: 69, column: 8, text: 'failing and job.task in { taskMigrateTo, taskMigrateFrom }' },
+  /* 19 */ { kind: 'assign', file, line: 70, column: 7, text: 'failing := false', field: 'failing' },
 ]
 
 const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
@@ -343,7 +379,7 @@ const rulesOfHypervisors: Rules<HypervisorsConfig, HypervisorsState> = {
 /**
  * Tracks where the guest really runs. After `Fail`, one half of a migration takes effect but reports a failure. A stop or a
  * probe with other parameters than those of the start does not find the guest.
- * (spec/cluster/models/migration.mu:30)
+ * (spec/cluster/models/migration.mu:32)
  */
 export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   hears: Fail | PoweredOff | PoweredOn,
@@ -353,7 +389,7 @@ export const Hypervisors: Machine<HypervisorsConfig, HypervisorsState, {
   kind: 'machine',
   name: 'Hypervisors',
   module: 'cluster/models/migration',
-  hash: '51d0ccff4958678d9226a030bf57c41a5c1fbfd9c841715a9a47756f99c9749b',
+  hash: 'b1ff34f84a327ffe5bc0436eb4fe63611e391acf59db73391d3bf8a0919883f1',
   config: settingsOfHypervisors.fields,
   phases: [],
   state: rulesOfHypervisors.state,
@@ -439,19 +475,19 @@ function reactOfGuestAgent(name: string): Reaction<GuestAgentWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/migration.mu:95 */
+/** spec/cluster/models/migration.mu:97 */
 function onSynchronized(x: GuestAgentWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(3, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:96 */
+/** spec/cluster/models/migration.mu:98 */
 function onReconfigured(x: GuestAgentWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(4, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:97 */
+/** spec/cluster/models/migration.mu:99 */
 function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   const { self, state } = x
   const assigned = setOf<number | null>(transition.work.resources.items.filter(r => r.name === 'web').map(r => r.place))
@@ -462,7 +498,7 @@ function onPlanned(x: GuestAgentWork, { transition, cluster }: Planned): void {
   state.planned = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/migration.mu:102 */
+/** spec/cluster/models/migration.mu:104 */
 function onDeleteGuest(x: GuestAgentWork): void {
   let without2: Cluster = migrating(sized(3))
   without2 = alter(without2, {
@@ -477,18 +513,18 @@ function onDeleteGuest(x: GuestAgentWork): void {
   }))
 }
 
-/** spec/cluster/models/migration.mu:107 */
+/** spec/cluster/models/migration.mu:109 */
 function onEvacuate(x: GuestAgentWork): void {
   x.emit(Command$({ kind: 'Command', wish: 'Standby' }))
 }
 
-/** spec/cluster/models/migration.mu:108 */
+/** spec/cluster/models/migration.mu:110 */
 function onExecute(x: GuestAgentWork, { job, action }: Execute): void {
   const { state } = x
-  state.reprobing = x.wrote(7, job.task === 'monitor' && action < 0)
+  state.reprobing = x.wrote(7, job.task === taskMonitor && action < 0)
 }
 
-/** spec/cluster/models/migration.mu:109 */
+/** spec/cluster/models/migration.mu:111 */
 function onCompareParameters(x: GuestAgentWork, { job }: CompareParameters): void {
   const { config, state } = x
   x.emit(ParametersCompared$({
@@ -498,44 +534,59 @@ function onCompareParameters(x: GuestAgentWork, { job }: CompareParameters): voi
   }))
 }
 
-/** spec/cluster/models/migration.mu:115 */
+/** spec/cluster/models/migration.mu:117 */
 function onRun(x: GuestAgentWork, { job }: Run): void {
   const { config, self, state } = x
   if (x.asked(8, job.name === 'address')) {
-    state.startedAddress = x.wrote(9, state.startedAddress || job.task === 'start')
-    x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0, reason: '' }) }))
+    state.startedAddress = x.wrote(9, state.startedAddress || job.task === taskStart)
+    x.emit(Ended$({
+      kind: 'Ended',
+      job,
+      ending: Ending$({ status: statusDone, code: job.expected, at: 0, reason: '' }),
+    }))
     return
   }
   const asRecorded = state.reprobing || usesRecordedCall(job, job.class, job.provider, job.type)
   const definition: string = asRecorded ? state.recorded ?? state.planned : state.planned
-  const it = job.task
-  if (it === 'expect') {
-    end(x, job, 0, definition)
-  } else if (it === 'migrate_to') {
-    x.arm(copies(job), 1000)
-  } else {
-    x.send(
-      GuestCall$({ kind: 'GuestCall', job, target: self, definition: config.reloads ? '' : definition }),
-      config.room,
-    )
+  const t = job.task
+  matched: {
+    {
+      if (x.asked(10, t === taskExpect)) {
+        end(x, job, exitOk, definition)
+        break matched
+      }
+    }
+    {
+      if (x.asked(11, t === taskMigrateTo)) {
+        x.arm(copies(job), 1000)
+        break matched
+      }
+    }
+    {
+      x.send(
+        GuestCall$({ kind: 'GuestCall', job, target: self, definition: config.reloads ? '' : definition }),
+        config.room,
+      )
+      break matched
+    }
   }
 }
 
-/** spec/cluster/models/migration.mu:129 */
+/** spec/cluster/models/migration.mu:131 */
 function onCopies(x: GuestAgentWork, { job }: Copies): void {
   const { config, state } = x
   x.send(GuestCall$({ kind: 'GuestCall', job, target: state.target, definition: state.planned }), config.room)
 }
 
-/** spec/cluster/models/migration.mu:130 */
+/** spec/cluster/models/migration.mu:132 */
 function onGuestResult(x: GuestAgentWork, { job, code, definition }: GuestResult): void {
   end(x, job, code, definition)
 }
 
-/** spec/cluster/models/migration.mu:131 */
+/** spec/cluster/models/migration.mu:133 */
 function end(x: GuestAgentWork, job: Job, code: number, definition: string): void {
   const { state } = x
-  const it = activeRecordAfter(job.task, job.interval, 0, code, state.recorded !== null)
+  const it = activeRecordAfter(job.task, job.interval, statusDone, code, state.recorded !== null)
   if (it === 'Remember') {
     state.recorded = x.wrote(0, definition)
   } else if (it === 'Forget') {
@@ -544,7 +595,7 @@ function end(x: GuestAgentWork, job: Job, code: number, definition: string): voi
     // the record stays
   }
   state.reprobing = x.wrote(2, false)
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
@@ -559,16 +610,18 @@ const settingsOfGuestAgent: Settings<GuestAgentConfig> = {
 }
 
 const sitesOfGuestAgent: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 133, column: 19, text: 'recorded := Some(definition)', field: 'recorded' },
-  /* 1 */ { kind: 'assign', file, line: 134, column: 17, text: 'recorded := None', field: 'recorded' },
-  /* 2 */ { kind: 'assign', file, line: 137, column: 5, text: 'reprobing := false', field: 'reprobing' },
-  /* 3 */ { kind: 'assign', file, line: 95, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 4 */ { kind: 'assign', file, line: 96, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 5 */ { kind: 'assign', file, line: 99, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
-  /* 6 */ { kind: 'assign', file, line: 100, column: 5, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 7 */ { kind: 'assign', file, line: 108, column: 29, text: 'reprobing := job.task == "monitor" and action < 0', field: 'reprobing' },
-  /* 8 */ { kind: 'if', file, line: 116, column: 8, text: 'job.name == "address"' },
-  /* 9 */ { kind: 'assign', file, line: 117, column: 7, text: 'startedAddress := startedAddress or job.task == "start"', field: 'startedAddress' },
+  /* 0 */ { kind: 'assign', file, line: 135, column: 19, text: 'recorded := Some(definition)', field: 'recorded' },
+  /* 1 */ { kind: 'assign', file, line: 136, column: 17, text: 'recorded := None', field: 'recorded' },
+  /* 2 */ { kind: 'assign', file, line: 139, column: 5, text: 'reprobing := false', field: 'reprobing' },
+  /* 3 */ { kind: 'assign', file, line: 97, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 4 */ { kind: 'assign', file, line: 98, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 5 */ { kind: 'assign', file, line: 101, column: 5, text: 'target := first([n for n, h in cluster.hosts where Some(h) in assigned]) ?? self', field: 'target' },
+  /* 6 */ { kind: 'assign', file, line: 102, column: 5, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 7 */ { kind: 'assign', file, line: 110, column: 29, text: 'reprobing := job.task == taskMonitor and action < 0', field: 'reprobing' },
+  /* 8 */ { kind: 'if', file, line: 118, column: 8, text: 'job.name == "address"' },
+  /* 9 */ { kind: 'assign', file, line: 119, column: 7, text: 'startedAddress := startedAddress or job.task == taskStart', field: 'startedAddress' },
+  /* 10 */ { kind: 'where', file, line: 126, column: 15, text: 't == taskExpect' },
+  /* 11 */ { kind: 'where', file, line: 127, column: 15, text: 't == taskMigrateTo' },
 ]
 
 const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
@@ -587,7 +640,7 @@ const rulesOfGuestAgent: Rules<GuestAgentConfig, GuestAgentState> = {
 
 /**
  * Calls the guest's agent, and keeps the record of `cluster/agent-calls` as the runtime does.
- * (spec/cluster/models/migration.mu:76)
+ * (spec/cluster/models/migration.mu:78)
  */
 export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   hears: Synchronized | Reconfigured | Planned | DeleteGuest | Evacuate | Execute | CompareParameters | Run,
@@ -597,7 +650,7 @@ export const GuestAgent: Machine<GuestAgentConfig, GuestAgentState, {
   kind: 'machine',
   name: 'GuestAgent',
   module: 'cluster/models/migration',
-  hash: 'c87cfb612ff930cb634e26f770da8e949b4b85e2a56404e806d0d1eff068233d',
+  hash: '4961c0c37328c73dc5ce6bc11c59ee9e15a06216bc38d4464f8c0e679174cfaf',
   config: settingsOfGuestAgent.fields,
   phases: [],
   state: rulesOfGuestAgent.state,

@@ -62,6 +62,7 @@ import {
   ShareNodelistShape,
 } from '../../cluster/nodelist.ts'
 import type { Ending } from '../../cluster/outcomes.ts'
+import { statusDone } from '../../policy/ocf.ts'
 import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDoneShape } from '../../totem/types.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
@@ -75,29 +76,29 @@ const { int, min, valueAt } = partialOps(file)
 
 /**
  * The payload of a multicast. Abstract views have no sequence numbers, which controllers need, so the members first agree on one.
- * (spec/cluster/models/nodelist.mu:17)
+ * (spec/cluster/models/nodelist.mu:18)
  */
 export type Carried =
   | Rec & { readonly kind: 'Highest'; readonly seq: number }
   | Rec & { readonly kind: 'Word'; readonly word: CibWord }
 
-/** spec/cluster/models/nodelist.mu:18 */
+/** spec/cluster/models/nodelist.mu:19 */
 export type View = Rec & { readonly kind: 'View'; readonly ring: Ring; readonly members: SortedSet<NodeId> }
 
-/** spec/cluster/models/nodelist.mu:19 */
+/** spec/cluster/models/nodelist.mu:20 */
 export type Multicast = Rec & { readonly kind: 'Multicast'; readonly payload: Carried }
 
-/** spec/cluster/models/nodelist.mu:20 */
+/** spec/cluster/models/nodelist.mu:21 */
 export type Deliver = Rec & { readonly kind: 'Deliver'; readonly payload: Carried; readonly from: NodeId }
 
 /**
  * The new contents of a reloaded file. `With` and `Without`: it lists node 3, or does not. `Newer`: it lacks node 3 and has a higher
  * version. `Blank`: it has no nodelist. `Broken`: it lacks node 3 and has an error, so the reload fails.
- * (spec/cluster/models/nodelist.mu:24)
+ * (spec/cluster/models/nodelist.mu:25)
  */
 export type Edit = 'With' | 'Without' | 'Newer' | 'Blank' | 'Broken'
 
-/** spec/cluster/models/nodelist.mu:25 */
+/** spec/cluster/models/nodelist.mu:26 */
 export type Edited = Rec & { readonly kind: 'Edited'; readonly edit: Edit }
 
 export const CarriedShape: EnumShape = {
@@ -171,7 +172,7 @@ export const original: Listing = Listing$({ dynamic: true, version: 0, ids: ever
 
 export const static_: Listing = alter(original, { dynamic: false })
 
-/** spec/cluster/models/nodelist.mu:150 */
+/** spec/cluster/models/nodelist.mu:151 */
 export function founders(): Cluster {
   return Cluster$({
     source: '',
@@ -234,7 +235,7 @@ function reactOfSurroundings(name: string): Reaction<SurroundingsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/nodelist.mu:46 */
+/** spec/cluster/models/nodelist.mu:47 */
 function onView(x: SurroundingsWork, { members }: View): void {
   const { state } = x
   state.view = x.wrote(0, members)
@@ -244,12 +245,12 @@ function onView(x: SurroundingsWork, { members }: View): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/nodelist.mu:53 */
+/** spec/cluster/models/nodelist.mu:54 */
 function onAnnounce(x: SurroundingsWork, { word: msg }: Announce): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: msg }) }))
 }
 
-/** spec/cluster/models/nodelist.mu:54 */
+/** spec/cluster/models/nodelist.mu:55 */
 function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -257,10 +258,10 @@ function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(3, Math.max(state.highest, int(seq + 1, '58:33')))
+    state.highest = x.wrote(3, Math.max(state.highest, int(seq + 1, '59:33')))
     state.silent = x.wrote(4, without(state.silent, setOf<NodeId>([from2])))
     if (!x.asked(5, size(state.silent) === 0)) return x.refuse(5) // some members have not proposed a number yet
-    const ring = Ring$({ rep: min(state.view, '61:30'), seq: state.highest })
+    const ring = Ring$({ rep: min(state.view, '62:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -274,19 +275,19 @@ function onDeliver(x: SurroundingsWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-/** spec/cluster/models/nodelist.mu:68 */
+/** spec/cluster/models/nodelist.mu:69 */
 function onRun(x: SurroundingsWork, { job }: Run): void {
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0, reason: '' }) }))
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code: job.expected, at: 0, reason: '' }) }))
 }
 
-/** spec/cluster/models/nodelist.mu:71 */
+/** spec/cluster/models/nodelist.mu:72 */
 function onFencingWanted(x: SurroundingsWork, { node }: FencingWanted): void {
   const { state } = x
   state.lost = x.wrote(6, union(state.lost, setOf<NodeId>([node])))
   x.arm(fences, 5000)
 }
 
-/** spec/cluster/models/nodelist.mu:75 */
+/** spec/cluster/models/nodelist.mu:76 */
 function onFences(x: SurroundingsWork): void {
   const { state } = x
   for (const node of state.lost.items) {
@@ -295,7 +296,7 @@ function onFences(x: SurroundingsWork): void {
   state.lost = x.wrote(7, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/nodelist.mu:79 */
+/** spec/cluster/models/nodelist.mu:80 */
 function onEdited(x: SurroundingsWork, { edit }: Edited): void {
   const { config } = x
   const ids = edit === 'With'
@@ -319,14 +320,14 @@ const settingsOfSurroundings: Settings<SurroundingsConfig> = {
 }
 
 const sitesOfSurroundings: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 47, column: 5, text: 'view := members', field: 'view' },
-  /* 1 */ { kind: 'assign', file, line: 48, column: 5, text: 'silent := members', field: 'silent' },
-  /* 2 */ { kind: 'assign', file, line: 49, column: 5, text: 'lost := {}', field: 'lost' },
-  /* 3 */ { kind: 'assign', file, line: 58, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 4 */ { kind: 'assign', file, line: 59, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 5 */ { kind: 'when', file, line: 60, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 6 */ { kind: 'assign', file, line: 72, column: 5, text: 'lost := lost + { node }', field: 'lost' },
-  /* 7 */ { kind: 'assign', file, line: 77, column: 5, text: 'lost := {}', field: 'lost' },
+  /* 0 */ { kind: 'assign', file, line: 48, column: 5, text: 'view := members', field: 'view' },
+  /* 1 */ { kind: 'assign', file, line: 49, column: 5, text: 'silent := members', field: 'silent' },
+  /* 2 */ { kind: 'assign', file, line: 50, column: 5, text: 'lost := {}', field: 'lost' },
+  /* 3 */ { kind: 'assign', file, line: 59, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 4 */ { kind: 'assign', file, line: 60, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 5 */ { kind: 'when', file, line: 61, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
+  /* 6 */ { kind: 'assign', file, line: 73, column: 5, text: 'lost := lost + { node }', field: 'lost' },
+  /* 7 */ { kind: 'assign', file, line: 78, column: 5, text: 'lost := {}', field: 'lost' },
 ]
 
 const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
@@ -343,7 +344,7 @@ const rulesOfSurroundings: Rules<SurroundingsConfig, SurroundingsState> = {
 
 /**
  * Simulates the ring, the agents and the fencer. Agents answer at once, and fencing takes time.
- * (spec/cluster/models/nodelist.mu:32)
+ * (spec/cluster/models/nodelist.mu:33)
  */
 export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   hears: View | Announce | Deliver | Run | FencingWanted | Edited,
@@ -353,7 +354,7 @@ export const Surroundings: Machine<SurroundingsConfig, SurroundingsState, {
   kind: 'machine',
   name: 'Surroundings',
   module: 'cluster/models/nodelist',
-  hash: '444a9ebc78af02f1b2148687630a02c6558b042b76af79007aa692b85ad51e9c',
+  hash: '7d266eb3468023f537157228be0c5d5f486abfe177bbcaaaec637236cfbc9e65',
   config: settingsOfSurroundings.fields,
   phases: [],
   state: rulesOfSurroundings.state,
@@ -436,7 +437,7 @@ function reactOfNodelistLaws(name: string): Reaction<NodelistLawsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/nodelist.mu:106 */
+/** spec/cluster/models/nodelist.mu:107 */
 function onRegular(x: NodelistLawsWork, { members }: Regular, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(0, put(state.rings, node, members))
@@ -446,13 +447,13 @@ function onRegular(x: NodelistLawsWork, { members }: Regular, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/nodelist.mu:111 */
+/** spec/cluster/models/nodelist.mu:112 */
 function onFencingOver(x: NodelistLawsWork, { node: target }: FencingOver, node: NodeId): void {
   const { state } = x
   state.unfenced = x.wrote(4, without(state.unfenced, setOf<NodeId>([target])))
 }
 
-/** spec/cluster/models/nodelist.mu:112 */
+/** spec/cluster/models/nodelist.mu:113 */
 function onRelisted(x: NodelistLawsWork, { listing, succeeded }: Relisted, node: NodeId): void {
   const { state } = x
   // nothing has changed
@@ -467,28 +468,28 @@ function onRelisted(x: NodelistLawsWork, { listing, succeeded }: Relisted, node:
   state.prompted = x.wrote(9, union(state.prompted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/nodelist.mu:118 */
+/** spec/cluster/models/nodelist.mu:119 */
 function onCrash(x: NodelistLawsWork, node: NodeId): void {
   const { state } = x
   state.files = x.wrote(10, dropKeys(state.files, setOf<NodeId>([node])))
   state.edges = x.wrote(11, without(state.edges, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/nodelist.mu:122 */
+/** spec/cluster/models/nodelist.mu:123 */
 function onShareNodelist(x: NodelistLawsWork, node: NodeId): void {
   const { state } = x
   x.assert(12, 'onlyOnChange', has(state.prompted, node))
   state.prompted = x.wrote(13, without(state.prompted, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/nodelist.mu:127 */
+/** spec/cluster/models/nodelist.mu:128 */
 function onAmend(x: NodelistLawsWork, { added, removed }: Amend, node: NodeId): void {
   const { state } = x
   x.assert(
     14,
     'listedAndSeen',
     keysOf(added).items.every(
-      n => has(valueAt(state.rings, node, '130:37'), n) &&
+      n => has(valueAt(state.rings, node, '131:37'), n) &&
         deciding(x, node).items.every(ids => size(ids) === 0 || has(ids, n))
     ),
   )
@@ -497,25 +498,25 @@ function onAmend(x: NodelistLawsWork, { added, removed }: Amend, node: NodeId): 
     'onlyByDelisting',
     size(removed) === 0 ||
       same(removed, setOf<NodeId>([3])) &&
-        meets(state.edges, valueAt(state.rings, node, '133:57')) &&
+        meets(state.edges, valueAt(state.rings, node, '134:57')) &&
         same(deciding(x, node), setOf<SortedSet<NodeId>>([without(everybody, setOf<NodeId>([3]))])),
   )
-  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '135:47'), state.unfenced)))
-  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '137:30')) >= 2)
+  x.assert(16, 'offlineAndClean', !meets(removed, union(valueAt(state.rings, node, '136:47'), state.unfenced)))
+  x.assert(17, 'needsQuorum', size(valueAt(state.rings, node, '138:30')) >= 2)
   state.removals = x.wrote(18, state.removals || size(removed) !== 0)
 }
 
-/** spec/cluster/models/nodelist.mu:102 */
+/** spec/cluster/models/nodelist.mu:103 */
 function fileOfNodelistLaws({ state }: NodelistLawsReading, node: NodeId): Listing {
   return get(state.files, node) ?? original
 }
 
-/** spec/cluster/models/nodelist.mu:103 */
+/** spec/cluster/models/nodelist.mu:104 */
 function deciding(x: NodelistLawsReading, node: NodeId): SortedSet<SortedSet<NodeId>> {
   const { state } = x
   return setOf<SortedSet<NodeId>>(
-    valueAt(state.rings, node, '104:28').items.filter(
-      n => !valueAt(state.rings, node, '104:54').items.some(
+    valueAt(state.rings, node, '105:28').items.filter(
+      n => !valueAt(state.rings, node, '105:54').items.some(
         m => fileOfNodelistLaws(x, m).version > fileOfNodelistLaws(x, n).version
       )
     ).map(n => fileOfNodelistLaws(x, n).ids),
@@ -529,25 +530,25 @@ const settingsOfNodelistLaws: Settings<NodelistLawsConfig> = {
 }
 
 const sitesOfNodelistLaws: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 107, column: 5, text: 'rings[node] := members', field: 'rings' },
-  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 2 */ { kind: 'if', file, line: 109, column: 8, text: 'size(members) >= 2' },
-  /* 3 */ { kind: 'assign', file, line: 109, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
-  /* 4 */ { kind: 'assign', file, line: 111, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
-  /* 5 */ { kind: 'when', file, line: 113, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
-  /* 6 */ { kind: 'if', file, line: 114, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
-  /* 7 */ { kind: 'assign', file, line: 114, column: 67, text: 'edges := edges + { node }', field: 'edges' },
-  /* 8 */ { kind: 'assign', file, line: 115, column: 5, text: 'files[node] := listing', field: 'files' },
-  /* 9 */ { kind: 'assign', file, line: 116, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
-  /* 10 */ { kind: 'assign', file, line: 119, column: 5, text: 'files := files - { node }', field: 'files' },
-  /* 11 */ { kind: 'assign', file, line: 120, column: 5, text: 'edges := edges - { node }', field: 'edges' },
-  /* 12 */ { kind: 'assert', file, line: 124, column: 26, text: 'node in prompted' },
-  /* 13 */ { kind: 'assign', file, line: 125, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
-  /* 14 */ { kind: 'assert', file, line: 130, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
-  /* 15 */ { kind: 'assert', file, line: 133, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
-  /* 16 */ { kind: 'assert', file, line: 135, column: 29, text: 'not removed meets rings[node] + unfenced' },
-  /* 17 */ { kind: 'assert', file, line: 137, column: 25, text: 'size(rings[node]) >= 2' },
-  /* 18 */ { kind: 'assign', file, line: 138, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
+  /* 0 */ { kind: 'assign', file, line: 108, column: 5, text: 'rings[node] := members', field: 'rings' },
+  /* 1 */ { kind: 'assign', file, line: 109, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 2 */ { kind: 'if', file, line: 110, column: 8, text: 'size(members) >= 2' },
+  /* 3 */ { kind: 'assign', file, line: 110, column: 29, text: 'unfenced := unfenced + members', field: 'unfenced' },
+  /* 4 */ { kind: 'assign', file, line: 112, column: 42, text: 'unfenced := unfenced - { target }', field: 'unfenced' },
+  /* 5 */ { kind: 'when', file, line: 114, column: 10, text: 'succeeded and listing != file(node)', reason: 'nothing has changed' },
+  /* 6 */ { kind: 'if', file, line: 115, column: 8, text: '3 in file(node).ids and listing.ids == everybody - { 3 }' },
+  /* 7 */ { kind: 'assign', file, line: 115, column: 67, text: 'edges := edges + { node }', field: 'edges' },
+  /* 8 */ { kind: 'assign', file, line: 116, column: 5, text: 'files[node] := listing', field: 'files' },
+  /* 9 */ { kind: 'assign', file, line: 117, column: 5, text: 'prompted := prompted + { node }', field: 'prompted' },
+  /* 10 */ { kind: 'assign', file, line: 120, column: 5, text: 'files := files - { node }', field: 'files' },
+  /* 11 */ { kind: 'assign', file, line: 121, column: 5, text: 'edges := edges - { node }', field: 'edges' },
+  /* 12 */ { kind: 'assert', file, line: 125, column: 26, text: 'node in prompted' },
+  /* 13 */ { kind: 'assign', file, line: 126, column: 5, text: 'prompted := prompted - { node }', field: 'prompted' },
+  /* 14 */ { kind: 'assert', file, line: 131, column: 7, text: 'forall n in keys(added): n in rings[node] and forall ids in deciding(node): ids == {} or n in ids' },
+  /* 15 */ { kind: 'assert', file, line: 134, column: 7, text: 'removed == {} or removed == { 3 } and edges meets rings[node] and deciding(node) == { everybody - { 3 } }' },
+  /* 16 */ { kind: 'assert', file, line: 136, column: 29, text: 'not removed meets rings[node] + unfenced' },
+  /* 17 */ { kind: 'assert', file, line: 138, column: 25, text: 'size(rings[node]) >= 2' },
+  /* 18 */ { kind: 'assign', file, line: 139, column: 5, text: 'removals := removals or removed != {}', field: 'removals' },
 ]
 
 const rulesOfNodelistLaws: Rules<NodelistLawsConfig, NodelistLawsState> = {
@@ -570,13 +571,13 @@ const rulesOfNodelistLaws: Rules<NodelistLawsConfig, NodelistLawsState> = {
 
 /**
  * Checks each amendment against an independent record of files, rings and fencing.
- * (spec/cluster/models/nodelist.mu:91)
+ * (spec/cluster/models/nodelist.mu:92)
  */
 export const NodelistLaws: Machine<NodelistLawsConfig, NodelistLawsState> = {
   kind: 'monitor',
   name: 'NodelistLaws',
   module: 'cluster/models/nodelist',
-  hash: '5cb1822088f397c2adfe006a8ff561e4bb935e97604bf2b1041ef64605e21cc9',
+  hash: 'd4bf48981448298e4def397e43363e833fa55dc29d06a96753d151ba74176974',
   config: settingsOfNodelistLaws.fields,
   phases: [],
   state: rulesOfNodelistLaws.state,
@@ -635,22 +636,22 @@ function reactOfSilence(name: string): Reaction<SilenceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/nodelist.mu:144 */
+/** spec/cluster/models/nodelist.mu:145 */
 function onShareNodelistOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(0, 'sharesNothing', false)
 }
 
-/** spec/cluster/models/nodelist.mu:145 */
+/** spec/cluster/models/nodelist.mu:146 */
 function onAmendOfSilence(x: SilenceWork, node: NodeId): void {
   x.assert(1, 'amendsNothing', false)
 }
 
-/** spec/cluster/models/nodelist.mu:146 */
+/** spec/cluster/models/nodelist.mu:147 */
 function onPeersAre(x: SilenceWork, node: NodeId): void {
   x.assert(2, 'keepsPeers', false)
 }
 
-/** spec/cluster/models/nodelist.mu:147 */
+/** spec/cluster/models/nodelist.mu:148 */
 function onDeferred(x: SilenceWork, node: NodeId): void {
   x.assert(3, 'warnsOfNothing', false)
 }
@@ -662,10 +663,10 @@ const settingsOfSilence: Settings<SilenceConfig> = {
 }
 
 const sitesOfSilence: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 144, column: 52, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 145, column: 49, text: 'false' },
-  /* 2 */ { kind: 'assert', file, line: 146, column: 48, text: 'false' },
-  /* 3 */ { kind: 'assert', file, line: 147, column: 48, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 145, column: 52, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 146, column: 49, text: 'false' },
+  /* 2 */ { kind: 'assert', file, line: 147, column: 48, text: 'false' },
+  /* 3 */ { kind: 'assert', file, line: 148, column: 48, text: 'false' },
 ]
 
 const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {
@@ -675,12 +676,12 @@ const rulesOfSilence: Rules<SilenceConfig, SilenceState> = {
   draft: (before, write) => produce<SilenceState, Open<SilenceState>>(before, write),
 }
 
-/** NL10: without `dynamic: 1`, the machine has no effect. (spec/cluster/models/nodelist.mu:143) */
+/** NL10: without `dynamic: 1`, the machine has no effect. (spec/cluster/models/nodelist.mu:144) */
 export const Silence: Machine<SilenceConfig, SilenceState> = {
   kind: 'monitor',
   name: 'Silence',
   module: 'cluster/models/nodelist',
-  hash: '65e5f793e9518bb190fc70614861031672988b18db83b30354c05f802a3cbd1d',
+  hash: 'f2fd084446e4180b3b3e1719035632e6569fc2fb5a635314c5dd44065f2c8bf3',
   config: settingsOfSilence.fields,
   phases: [],
   state: rulesOfSilence.state,

@@ -34,6 +34,7 @@ import {
 import { monitored, promotable, sized, unmanaged, withAddress } from '../../cluster/models/cibs.ts'
 import { failed } from '../../cluster/outcomes.ts'
 import { type Activated, ActivatedShape, type Deactivated, DeactivatedShape } from '../../cluster/properties.ts'
+import { taskNotify, taskStart, taskStop } from '../../policy/ocf.ts'
 
 /**
  * Checks the fifth guarantee (`cluster/disruptions`) on an ordinary day: operators' commands, and resources that fail, recover, or are
@@ -45,7 +46,7 @@ const { int } = partialOps(file)
 
 /**
  * A promotable clone, and an address that starts after its promotion.
- * (spec/cluster/models/ordinary-day.mu:23)
+ * (spec/cluster/models/ordinary-day.mu:24)
  */
 export function database(count: number): Cluster {
   return withAddress(promotable(sized(count), false))
@@ -86,10 +87,10 @@ function reactOfNoEndlessNotifying(name: string): Reaction<NoEndlessNotifyingWor
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:45 */
+/** spec/cluster/models/ordinary-day.mu:46 */
 function onExecute(x: NoEndlessNotifyingWork, { job }: Execute, node: NodeId): void {
   const { state } = x
-  state.notifications = x.wrote(0, job.task === 'notify' ? int(state.notifications + 1, '46:51') : 0)
+  state.notifications = x.wrote(0, job.task === taskNotify ? int(state.notifications + 1, '47:53') : 0)
   x.assert(1, 'makesProgress', state.notifications <= 12)
 }
 
@@ -100,8 +101,8 @@ const settingsOfNoEndlessNotifying: Settings<NoEndlessNotifyingConfig> = {
 }
 
 const sitesOfNoEndlessNotifying: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 46, column: 5, text: 'notifications := if job.task == "notify" then notifications + 1 else 0', field: 'notifications' },
-  /* 1 */ { kind: 'assert', file, line: 47, column: 27, text: 'notifications <= 12' },
+  /* 0 */ { kind: 'assign', file, line: 47, column: 5, text: 'notifications := if job.task == taskNotify then notifications + 1 else 0', field: 'notifications' },
+  /* 1 */ { kind: 'assert', file, line: 48, column: 27, text: 'notifications <= 12' },
 ]
 
 const rulesOfNoEndlessNotifying: Rules<NoEndlessNotifyingConfig, NoEndlessNotifyingState> = {
@@ -115,13 +116,13 @@ const rulesOfNoEndlessNotifying: Rules<NoEndlessNotifyingConfig, NoEndlessNotify
 
 /**
  * Counts the notifications since the last start, stop, promotion or demotion. More than a graph has show that it is being repeated.
- * (spec/cluster/models/ordinary-day.mu:41)
+ * (spec/cluster/models/ordinary-day.mu:42)
  */
 export const NoEndlessNotifying: Machine<NoEndlessNotifyingConfig, NoEndlessNotifyingState> = {
   kind: 'monitor',
   name: 'NoEndlessNotifying',
   module: 'cluster/models/ordinary-day',
-  hash: '6bf675a0c6e25708d6f511a0f7246bfd2c8715a9b8b74a513b346867198c2bac',
+  hash: '07d33f3f44dd2817eb57be267a9bf41bb84538af19a4bf31048d8053514bdbcd',
   config: settingsOfNoEndlessNotifying.fields,
   phases: [],
   state: rulesOfNoEndlessNotifying.state,
@@ -180,37 +181,37 @@ function reactOfNoSecondStart(name: string): Reaction<NoSecondStartWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:93 */
+/** spec/cluster/models/ordinary-day.mu:94 */
 function onPlanned(x: NoSecondStartWork, { cluster }: Planned, node: NodeId): void {
   const { state } = x
   state.leftAlone = x.wrote(0, same(cluster.cib.resources, unmanaged(monitored(sized(1))).cib.resources))
 }
 
-/** spec/cluster/models/ordinary-day.mu:96 */
+/** spec/cluster/models/ordinary-day.mu:97 */
 function onReconfigured(x: NoSecondStartWork, node: NodeId): void {
   const { state } = x
   state.leftAlone = x.wrote(1, false)
 }
 
-/** spec/cluster/models/ordinary-day.mu:97 */
+/** spec/cluster/models/ordinary-day.mu:98 */
 function onActivated(x: NoSecondStartWork, node: NodeId): void {
   const { state } = x
   state.startedByHand = x.wrote(2, state.leftAlone)
 }
 
-/** spec/cluster/models/ordinary-day.mu:98 */
+/** spec/cluster/models/ordinary-day.mu:99 */
 function onDeactivated(x: NoSecondStartWork, node: NodeId): void {
   const { state } = x
   state.startedByHand = x.wrote(3, false)
 }
 
-/** spec/cluster/models/ordinary-day.mu:99 */
+/** spec/cluster/models/ordinary-day.mu:100 */
 function onExecuteOfNoSecondStart(x: NoSecondStartWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (x.asked(4, job.interval === 0)) {
     state.leftAlone = x.wrote(5, false)
   }
-  x.assert(6, 'noSecondStart', job.task !== 'start' || !state.startedByHand)
+  x.assert(6, 'noSecondStart', job.task !== taskStart || !state.startedByHand)
 }
 
 const settingsOfNoSecondStart: Settings<NoSecondStartConfig> = {
@@ -220,13 +221,13 @@ const settingsOfNoSecondStart: Settings<NoSecondStartConfig> = {
 }
 
 const sitesOfNoSecondStart: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 94, column: 5, text: 'leftAlone := cluster.cib.resources == unmanaged(monitored(sized(1))).cib.resources', field: 'leftAlone' },
-  /* 1 */ { kind: 'assign', file, line: 96, column: 29, text: 'leftAlone := false', field: 'leftAlone' },
-  /* 2 */ { kind: 'assign', file, line: 97, column: 26, text: 'startedByHand := leftAlone', field: 'startedByHand' },
-  /* 3 */ { kind: 'assign', file, line: 98, column: 28, text: 'startedByHand := false', field: 'startedByHand' },
-  /* 4 */ { kind: 'if', file, line: 100, column: 8, text: 'job.interval == 0' },
-  /* 5 */ { kind: 'assign', file, line: 100, column: 28, text: 'leftAlone := false', field: 'leftAlone' },
-  /* 6 */ { kind: 'assert', file, line: 101, column: 27, text: 'job.task != "start" or not startedByHand' },
+  /* 0 */ { kind: 'assign', file, line: 95, column: 5, text: 'leftAlone := cluster.cib.resources == unmanaged(monitored(sized(1))).cib.resources', field: 'leftAlone' },
+  /* 1 */ { kind: 'assign', file, line: 97, column: 29, text: 'leftAlone := false', field: 'leftAlone' },
+  /* 2 */ { kind: 'assign', file, line: 98, column: 26, text: 'startedByHand := leftAlone', field: 'startedByHand' },
+  /* 3 */ { kind: 'assign', file, line: 99, column: 28, text: 'startedByHand := false', field: 'startedByHand' },
+  /* 4 */ { kind: 'if', file, line: 101, column: 8, text: 'job.interval == 0' },
+  /* 5 */ { kind: 'assign', file, line: 101, column: 28, text: 'leftAlone := false', field: 'leftAlone' },
+  /* 6 */ { kind: 'assert', file, line: 102, column: 27, text: 'job.task != taskStart or not startedByHand' },
 ]
 
 const rulesOfNoSecondStart: Rules<NoSecondStartConfig, NoSecondStartState> = {
@@ -241,13 +242,13 @@ const rulesOfNoSecondStart: Rules<NoSecondStartConfig, NoSecondStartState> = {
 
 /**
  * The cluster does not start a resource that was started by hand while it was unmanaged and no action was in flight.
- * (spec/cluster/models/ordinary-day.mu:88)
+ * (spec/cluster/models/ordinary-day.mu:89)
  */
 export const NoSecondStart: Machine<NoSecondStartConfig, NoSecondStartState> = {
   kind: 'monitor',
   name: 'NoSecondStart',
   module: 'cluster/models/ordinary-day',
-  hash: '47e612123b7ba75e62762e5e0714f056fce47bee4c7beaecf05a7c082c86805c',
+  hash: 'c52f258ca1d9bf6c3493234b8806e2e3f26e7a839250d1cdf4cc139da54a5701',
   config: settingsOfNoSecondStart.fields,
   phases: [],
   state: rulesOfNoSecondStart.state,
@@ -303,13 +304,13 @@ function reactOfFailureFound(name: string): Reaction<FailureFoundWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:133 */
+/** spec/cluster/models/ordinary-day.mu:134 */
 function onCancelRecurring(x: FailureFoundWork, node: NodeId): void {
   const { state } = x
   state.cancelled = x.wrote(0, true)
 }
 
-/** spec/cluster/models/ordinary-day.mu:134 */
+/** spec/cluster/models/ordinary-day.mu:135 */
 function onAnnounce(x: FailureFoundWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   matched: {
@@ -333,9 +334,9 @@ const settingsOfFailureFound: Settings<FailureFoundConfig> = {
 }
 
 const sitesOfFailureFound: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 133, column: 32, text: 'cancelled := true', field: 'cancelled' },
-  /* 1 */ { kind: 'where', file, line: 135, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
-  /* 2 */ { kind: 'assign', file, line: 136, column: 7, text: 'ever := true', field: 'ever' },
+  /* 0 */ { kind: 'assign', file, line: 134, column: 32, text: 'cancelled := true', field: 'cancelled' },
+  /* 1 */ { kind: 'where', file, line: 136, column: 48, text: 'job.interval > 0 and failed(job, ending)' },
+  /* 2 */ { kind: 'assign', file, line: 137, column: 7, text: 'ever := true', field: 'ever' },
 ]
 
 const rulesOfFailureFound: Rules<FailureFoundConfig, FailureFoundState> = {
@@ -350,13 +351,13 @@ const rulesOfFailureFound: Rules<FailureFoundConfig, FailureFoundState> = {
 
 /**
  * Records whether a recurring monitor has reported a failure, and whether maintenance mode has cancelled one.
- * (spec/cluster/models/ordinary-day.mu:128)
+ * (spec/cluster/models/ordinary-day.mu:129)
  */
 export const FailureFound: Machine<FailureFoundConfig, FailureFoundState> = {
   kind: 'monitor',
   name: 'FailureFound',
   module: 'cluster/models/ordinary-day',
-  hash: '5618c3849d946176f523ea7c3232e1a9b543f222dc78a7ef6eb867ed0cf4fe2f',
+  hash: 'efc6728a14cd5eef80b1e54222c5d387b9663379623d0c135247538fa735af25',
   config: settingsOfFailureFound.fields,
   phases: [],
   state: rulesOfFailureFound.state,
@@ -409,18 +410,18 @@ function reactOfRecoveredOnce(name: string): Reaction<RecoveredOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/ordinary-day.mu:181 */
+/** spec/cluster/models/ordinary-day.mu:182 */
 function onConditionChanged(x: RecoveredOnceWork, { condition }: ConditionChanged, node: NodeId): void {
   const { state } = x
   state.hasFailed = x.wrote(0, state.hasFailed || condition === null)
 }
 
-/** spec/cluster/models/ordinary-day.mu:182 */
+/** spec/cluster/models/ordinary-day.mu:183 */
 function onExecuteOfRecoveredOnce(x: RecoveredOnceWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, job.name === 'web')) return x.refuse(1) // it is another resource
-  x.assert(2, 'recoveredOnce', job.task !== 'stop' || state.hasFailed)
-  if (x.asked(3, job.task === 'start')) {
+  x.assert(2, 'recoveredOnce', job.task !== taskStop || state.hasFailed)
+  if (x.asked(3, job.task === taskStart)) {
     state.hasFailed = x.wrote(4, false)
   }
 }
@@ -432,11 +433,11 @@ const settingsOfRecoveredOnce: Settings<RecoveredOnceConfig> = {
 }
 
 const sitesOfRecoveredOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 181, column: 44, text: 'hasFailed := hasFailed or condition == None', field: 'hasFailed' },
-  /* 1 */ { kind: 'when', file, line: 183, column: 10, text: 'job.name == "web"', reason: 'it is another resource' },
-  /* 2 */ { kind: 'assert', file, line: 184, column: 27, text: 'job.task != "stop" or hasFailed' },
-  /* 3 */ { kind: 'if', file, line: 185, column: 8, text: 'job.task == "start"' },
-  /* 4 */ { kind: 'assign', file, line: 185, column: 30, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 0 */ { kind: 'assign', file, line: 182, column: 44, text: 'hasFailed := hasFailed or condition == None', field: 'hasFailed' },
+  /* 1 */ { kind: 'when', file, line: 184, column: 10, text: 'job.name == "web"', reason: 'it is another resource' },
+  /* 2 */ { kind: 'assert', file, line: 185, column: 27, text: 'job.task != taskStop or hasFailed' },
+  /* 3 */ { kind: 'if', file, line: 186, column: 8, text: 'job.task == taskStart' },
+  /* 4 */ { kind: 'assign', file, line: 186, column: 32, text: 'hasFailed := false', field: 'hasFailed' },
 ]
 
 const rulesOfRecoveredOnce: Rules<RecoveredOnceConfig, RecoveredOnceState> = {
@@ -450,13 +451,13 @@ const rulesOfRecoveredOnce: Rules<RecoveredOnceConfig, RecoveredOnceState> = {
 
 /**
  * `web` is stopped only if it has failed since its start. `NoNeedlessDisruption` accepts the record of any failure that really happened.
- * (spec/cluster/models/ordinary-day.mu:177)
+ * (spec/cluster/models/ordinary-day.mu:178)
  */
 export const RecoveredOnce: Machine<RecoveredOnceConfig, RecoveredOnceState> = {
   kind: 'monitor',
   name: 'RecoveredOnce',
   module: 'cluster/models/ordinary-day',
-  hash: '64a36e45170df98c58317d7d9f87f664dca1ae5bd2df28919608445f8c9c9988',
+  hash: 'fe36e76466ca6137e5daf32cbf70ad3b3cacd63b3368d36e6d22052cd734973d',
   config: settingsOfRecoveredOnce.fields,
   phases: [],
   state: rulesOfRecoveredOnce.state,

@@ -37,6 +37,16 @@ import { set, trial, value } from '../../cluster/models/cibs.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
 import { type Notice, NoticeShape } from '../../cluster/recovery.ts'
 import type { Operation, ResourceEntry } from '../../policy/cib.ts'
+import {
+  exitError,
+  exitNotRunning,
+  exitOk,
+  statusDone,
+  taskMonitor,
+  taskSettle,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import type { Value } from '../../policy/values.ts'
 
 /**
@@ -48,17 +58,17 @@ const { int, itemAt } = partialOps(file)
 
 /**
  * Environment inputs. `BaseDies`: `base` dies. `BaseBreaks`: its starts fail from now on. `Forgive`: an operator cleans it up.
- * `StepBack`: this node goes into standby. (spec/cluster/models/recovery.mu:18)
+ * `StepBack`: this node goes into standby. (spec/cluster/models/recovery.mu:19)
  */
 export type BaseDies = Rec & { readonly kind: 'BaseDies' }
 
-/** spec/cluster/models/recovery.mu:19 */
+/** spec/cluster/models/recovery.mu:20 */
 export type BaseBreaks = Rec & { readonly kind: 'BaseBreaks' }
 
-/** spec/cluster/models/recovery.mu:20 */
+/** spec/cluster/models/recovery.mu:21 */
 export type Forgive = Rec & { readonly kind: 'Forgive' }
 
-/** spec/cluster/models/recovery.mu:21 */
+/** spec/cluster/models/recovery.mu:22 */
 export type StepBack = Rec & { readonly kind: 'StepBack' }
 
 export const BaseDiesShape: RecordShape = { kind: 'record', name: 'BaseDies', tag: true, fields: [] }
@@ -81,10 +91,10 @@ const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
 export const threshold: number = 3
 
-/** spec/cluster/models/recovery.mu:110 */
+/** spec/cluster/models/recovery.mu:111 */
 export function grouped(): Cluster {
   const cib = trial(List.of<string>('a', 'b'), false, List.of<number>(1000))
-  const member = alter(itemAt(cib.resources, 0, '112:31'), { parent: 0 })
+  const member = alter(itemAt(cib.resources, 0, '113:31'), { parent: 0 })
   const tries = alter(value('3', null, null), { score: threshold, number: threshold })
   const resources = List.of<ResourceEntry>(
     alter(member, {
@@ -158,10 +168,10 @@ function reactOfGroupAgents(name: string): Reaction<GroupAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:41 */
+/** spec/cluster/models/recovery.mu:42 */
 function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
   const { state } = x
-  if (x.asked(0, job.task === 'start')) {
+  if (x.asked(0, job.task === taskStart)) {
     state.expecting = x.wrote(1, without(state.expecting, setOf<string>([job.name])))
   }
   if (notice === null) {
@@ -176,46 +186,46 @@ function onRun(x: GroupAgentsWork, { job, notice }: Run): void {
         : without(state.expecting, setOf<string>([job.name])),
     )
   }
-  if (x.asked(4, job.task === 'monitor')) {
-    end(x, job, has(state.active, job.name) ? 0 : 7)
+  if (x.asked(4, job.task === taskMonitor)) {
+    end(x, job, has(state.active, job.name) ? exitOk : exitNotRunning)
   } else {
     x.arm(works(job), 100)
   }
 }
 
-/** spec/cluster/models/recovery.mu:56 */
+/** spec/cluster/models/recovery.mu:57 */
 function onWorks(x: GroupAgentsWork, { job }: Works): void {
   const { config, state } = x
-  const fails = job.task === 'settle' || job.task === 'start' && job.name === 'base' && state.broken
+  const fails = job.task === taskSettle || job.task === taskStart && job.name === 'base' && state.broken
   if (x.asked(5, !fails)) {
     state.active = x.wrote(
       6,
-      job.task === 'start'
+      job.task === taskStart
         ? union(state.active, setOf<string>([job.name]))
         : without(state.active, setOf<string>([job.name])),
     )
   }
-  if (x.asked(7, job.task === 'stop' && has(config.settling, job.name))) {
+  if (x.asked(7, job.task === taskStop && has(config.settling, job.name))) {
     x.emit(Settles$({ kind: 'Settles', job }))
   }
-  end(x, job, fails ? 1 : 0)
+  end(x, job, fails ? exitError : exitOk)
 }
 
-/** spec/cluster/models/recovery.mu:69 */
+/** spec/cluster/models/recovery.mu:70 */
 function onBaseDies(x: GroupAgentsWork): void {
   const { state } = x
   if (!x.asked(8, has(state.active, 'base'))) return x.refuse(8) // it does not run
   state.active = x.wrote(9, without(state.active, setOf<string>(['base'])))
-  state.deaths = x.wrote(10, int(state.deaths + 1, '72:15'))
+  state.deaths = x.wrote(10, int(state.deaths + 1, '73:15'))
 }
 
-/** spec/cluster/models/recovery.mu:74 */
+/** spec/cluster/models/recovery.mu:75 */
 function onBaseBreaks(x: GroupAgentsWork): void {
   const { state } = x
   state.broken = x.wrote(11, true)
 }
 
-/** spec/cluster/models/recovery.mu:75 */
+/** spec/cluster/models/recovery.mu:76 */
 function onForgive(x: GroupAgentsWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -234,15 +244,15 @@ function onForgive(x: GroupAgentsWork): void {
   }))
 }
 
-/** spec/cluster/models/recovery.mu:78 */
+/** spec/cluster/models/recovery.mu:79 */
 function onStepBack(x: GroupAgentsWork): void {
   const { self } = x
   x.emit(Ask$({ kind: 'Ask', id: 2, order: SetStandby$({ kind: 'SetStandby', node: self, on: true }) }))
 }
 
-/** spec/cluster/models/recovery.mu:65 */
+/** spec/cluster/models/recovery.mu:66 */
 function end(x: GroupAgentsWork, job: Job, code: number): void {
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
@@ -256,18 +266,18 @@ const settingsOfGroupAgents: Settings<GroupAgentsConfig> = {
 }
 
 const sitesOfGroupAgents: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 42, column: 8, text: 'job.task == "start"' },
-  /* 1 */ { kind: 'assign', file, line: 42, column: 30, text: 'expecting := expecting - { job.name }', field: 'expecting' },
-  /* 2 */ { kind: 'assign', file, line: 46, column: 9, text: 'told[job.name] := n', field: 'told' },
-  /* 3 */ { kind: 'assign', file, line: 47, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
-  /* 4 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == "monitor"' },
-  /* 5 */ { kind: 'if', file, line: 59, column: 8, text: 'not fails' },
-  /* 6 */ { kind: 'assign', file, line: 60, column: 7, text: 'active := if job.task == "start" then active + { job.name } else active - { job.name }', field: 'active' },
-  /* 7 */ { kind: 'if', file, line: 62, column: 8, text: 'job.task == "stop" and job.name in config.settling' },
-  /* 8 */ { kind: 'when', file, line: 70, column: 10, text: '"base" in active', reason: 'it does not run' },
-  /* 9 */ { kind: 'assign', file, line: 71, column: 5, text: 'active := active - { "base" }', field: 'active' },
-  /* 10 */ { kind: 'assign', file, line: 72, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
-  /* 11 */ { kind: 'assign', file, line: 74, column: 19, text: 'broken := true', field: 'broken' },
+  /* 0 */ { kind: 'if', file, line: 43, column: 8, text: 'job.task == taskStart' },
+  /* 1 */ { kind: 'assign', file, line: 43, column: 32, text: 'expecting := expecting - { job.name }', field: 'expecting' },
+  /* 2 */ { kind: 'assign', file, line: 47, column: 9, text: 'told[job.name] := n', field: 'told' },
+  /* 3 */ { kind: 'assign', file, line: 48, column: 9, text: 'expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }', field: 'expecting' },
+  /* 4 */ { kind: 'if', file, line: 51, column: 8, text: 'job.task == taskMonitor' },
+  /* 5 */ { kind: 'if', file, line: 60, column: 8, text: 'not fails' },
+  /* 6 */ { kind: 'assign', file, line: 61, column: 7, text: 'active := if job.task == taskStart then active + { job.name } else active - { job.name }', field: 'active' },
+  /* 7 */ { kind: 'if', file, line: 63, column: 8, text: 'job.task == taskStop and job.name in config.settling' },
+  /* 8 */ { kind: 'when', file, line: 71, column: 10, text: '"base" in active', reason: 'it does not run' },
+  /* 9 */ { kind: 'assign', file, line: 72, column: 5, text: 'active := active - { "base" }', field: 'active' },
+  /* 10 */ { kind: 'assign', file, line: 73, column: 5, text: 'deaths := deaths + 1', field: 'deaths' },
+  /* 11 */ { kind: 'assign', file, line: 75, column: 19, text: 'broken := true', field: 'broken' },
 ]
 
 const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
@@ -283,7 +293,7 @@ const rulesOfGroupAgents: Rules<GroupAgentsConfig, GroupAgentsState> = {
   draft: (before, write) => produce<GroupAgentsState, Open<GroupAgentsState>>(before, write),
 }
 
-/** Agents that remember the hint of their last stop. (spec/cluster/models/recovery.mu:26) */
+/** Agents that remember the hint of their last stop. (spec/cluster/models/recovery.mu:27) */
 export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   hears: Run | BaseDies | BaseBreaks | Forgive | StepBack,
   emits: Ended | Settles | Ask,
@@ -292,7 +302,7 @@ export const GroupAgents: Machine<GroupAgentsConfig, GroupAgentsState, {
   kind: 'machine',
   name: 'GroupAgents',
   module: 'cluster/models/recovery',
-  hash: '4bf41947618cafed88fee39467c8dbb3116978b2b5decaf5269b51f6898acb8e',
+  hash: 'b07e203c111171d050292898c3e54fb83db80fd23573d1f1511649c27cb75b5c',
   config: settingsOfGroupAgents.fields,
   phases: [],
   state: rulesOfGroupAgents.state,
@@ -347,26 +357,26 @@ function reactOfAnnouncements(name: string): Reaction<AnnouncementsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/recovery.mu:88 */
+/** spec/cluster/models/recovery.mu:89 */
 function onSettles(x: AnnouncementsWork, node: NodeId): void {
   const { state } = x
   state.owed = x.wrote(0, union(state.owed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/recovery.mu:89 */
+/** spec/cluster/models/recovery.mu:90 */
 function onRunOfAnnouncements(x: AnnouncementsWork, { job, notice }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withinThreshold', notice !== null ? (notice.left ?? 0) >= 0 && (notice.left ?? 0) <= threshold : true)
-  x.assert(2, 'onStopsOnly', notice !== null === among<string>(job.task, 'stop', 'settle'))
-  x.assert(3, 'onlyIfAsked', job.task !== 'settle' || job.name === 'service' && has(state.owed, node))
-  if (x.asked(4, job.name === 'service' && among<string>(job.task, 'settle', 'start'))) {
+  x.assert(2, 'onStopsOnly', notice !== null === among<string>(job.task, taskStop, taskSettle))
+  x.assert(3, 'onlyIfAsked', job.task !== taskSettle || job.name === 'service' && has(state.owed, node))
+  if (x.asked(4, job.name === 'service' && among<string>(job.task, taskSettle, taskStart))) {
     state.owed = x.wrote(5, without(state.owed, setOf<NodeId>([node])))
   }
 }
 
-/** spec/cluster/models/recovery.mu:101 */
+/** spec/cluster/models/recovery.mu:102 */
 function onAnnounce(x: AnnouncementsWork, { word: msg }: Announce, node: NodeId): void {
-  x.assert(6, 'changesNothing', msg.kind === 'Ran' ? msg.job.task !== 'settle' : true)
+  x.assert(6, 'changesNothing', msg.kind === 'Ran' ? msg.job.task !== taskSettle : true)
 }
 
 const settingsOfAnnouncements: Settings<AnnouncementsConfig> = {
@@ -376,13 +386,13 @@ const settingsOfAnnouncements: Settings<AnnouncementsConfig> = {
 }
 
 const sitesOfAnnouncements: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 88, column: 34, text: 'owed := owed + { node }', field: 'owed' },
-  /* 1 */ { kind: 'assert', file, line: 91, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
-  /* 2 */ { kind: 'assert', file, line: 96, column: 25, text: '(notice != None) == (job.task in { "stop", "settle" })' },
-  /* 3 */ { kind: 'assert', file, line: 98, column: 25, text: 'job.task != "settle" or job.name == "service" and node in owed' },
-  /* 4 */ { kind: 'if', file, line: 99, column: 8, text: 'job.name == "service" and job.task in { "settle", "start" }' },
-  /* 5 */ { kind: 'assign', file, line: 99, column: 70, text: 'owed := owed - { node }', field: 'owed' },
-  /* 6 */ { kind: 'assert', file, line: 103, column: 28, text: 'match msg { OperationResult(job, _) => job.task != "settle" _ => true }' },
+  /* 0 */ { kind: 'assign', file, line: 89, column: 34, text: 'owed := owed + { node }', field: 'owed' },
+  /* 1 */ { kind: 'assert', file, line: 92, column: 29, text: 'match notice { Some(n) => n.left ?? 0 >= 0 and n.left ?? 0 <= threshold None => true }' },
+  /* 2 */ { kind: 'assert', file, line: 97, column: 25, text: '(notice != None) == (job.task in { taskStop, taskSettle })' },
+  /* 3 */ { kind: 'assert', file, line: 99, column: 25, text: 'job.task != taskSettle or job.name == "service" and node in owed' },
+  /* 4 */ { kind: 'if', file, line: 100, column: 8, text: 'job.name == "service" and job.task in { taskSettle, taskStart }' },
+  /* 5 */ { kind: 'assign', file, line: 100, column: 74, text: 'owed := owed - { node }', field: 'owed' },
+  /* 6 */ { kind: 'assert', file, line: 104, column: 28, text: 'match msg { OperationResult(job, _) => job.task != taskSettle _ => true }' },
 ]
 
 const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
@@ -394,12 +404,12 @@ const rulesOfAnnouncements: Rules<AnnouncementsConfig, AnnouncementsState> = {
   draft: (before, write) => produce<AnnouncementsState, Open<AnnouncementsState>>(before, write),
 }
 
-/** spec/cluster/models/recovery.mu:83 */
+/** spec/cluster/models/recovery.mu:84 */
 export const Announcements: Machine<AnnouncementsConfig, AnnouncementsState> = {
   kind: 'monitor',
   name: 'Announcements',
   module: 'cluster/models/recovery',
-  hash: '0ed1bbd3da25d75008d9bd2de8c25fe09282a5eb58eee7c22eace96360b509b5',
+  hash: 'dd305c82b3c75c5c47997bfa0f29dbcef9730d0bec99f495aba44dfdaa3264d3',
   config: settingsOfAnnouncements.fields,
   phases: [],
   state: rulesOfAnnouncements.state,

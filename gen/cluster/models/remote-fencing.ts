@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '7164f70eb6b68b4d4d42350c3b706257c696f333d158d8d88733d4ec8a6f67fa',
+  hash: '0f0164a48593f92a79a89dbcaac3588ab191fc9cd0f3ffc7accfd8e07af5ab7f',
   config: settings.fields,
   phases: [],
   state: rules.state,

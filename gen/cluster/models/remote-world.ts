@@ -49,7 +49,9 @@ import {
 } from '../../cluster/properties.ts'
 import { type Prepare, PrepareShape, type Prepared, PreparedShape } from '../../cluster/remote-nodes.ts'
 import type { Cib, Constraint, Location } from '../../policy/cib.ts'
+import { taskStart, taskStop } from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
+import { unknown_ } from '../../policy/state.ts'
 import type { Rule, Value } from '../../policy/values.ts'
 import {
   type Attached,
@@ -73,28 +75,28 @@ import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/message
 const file = 'spec/cluster/models/remote-world.mu'
 const { int, itemAt, min, replaceAt, within } = partialOps(file)
 
-/** spec/cluster/models/remote-world.mu:43 */
+/** spec/cluster/models/remote-world.mu:53 */
 export type Knock = Rec & { readonly kind: 'Knock'; readonly ring: Ring }
 
-/** spec/cluster/models/remote-world.mu:44 */
+/** spec/cluster/models/remote-world.mu:54 */
 export type Opened = Rec & { readonly kind: 'Opened'; readonly ring: Ring }
 
-/** The satellite has started, or has seen its connection break. (spec/cluster/models/remote-world.mu:46) */
+/** The satellite has started, or has seen its connection break. (spec/cluster/models/remote-world.mu:56) */
 export type Listening = Rec & { readonly kind: 'Listening' }
 
-/** spec/cluster/models/remote-world.mu:47 */
+/** spec/cluster/models/remote-world.mu:57 */
 export type Closed = Rec & { readonly kind: 'Closed' }
 
 /**
  * Faults at the satellite. `Snap`: its connection breaks. `Isolate`: it also stays unreachable. `Reconnect`: it is reachable again.
- * (spec/cluster/models/remote-world.mu:50)
+ * (spec/cluster/models/remote-world.mu:60)
  */
 export type Snap = Rec & { readonly kind: 'Snap' }
 
-/** spec/cluster/models/remote-world.mu:51 */
+/** spec/cluster/models/remote-world.mu:61 */
 export type Isolate = Rec & { readonly kind: 'Isolate' }
 
-/** spec/cluster/models/remote-world.mu:52 */
+/** spec/cluster/models/remote-world.mu:62 */
 export type Reconnect = Rec & { readonly kind: 'Reconnect' }
 
 export const KnockShape: RecordShape = {
@@ -144,26 +146,26 @@ export const outpost: NodeId = 1
 
 export const seats: SortedMap<NodeId, number> = mapOf<NodeId, number>([[1, 0], [3, 1], [4, 2], [5, 3]])
 
-/** The satellite is `a`, and so the first choice for `web`. (spec/cluster/models/remote-world.mu:28) */
+/** The satellite is `a`, and so the first choice for `web`. (spec/cluster/models/remote-world.mu:30) */
 export function withSatellite(members: number): Cluster {
-  let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '29:46')), true, List.of<number>())
+  let cib: Cib = trial(take(List.of<string>('a', 'b', 'c', 'd'), int(members + 1, '31:46')), true, List.of<number>())
   cib = alter(cib, {
     nodes: replaceAt(
       cib.nodes,
       0,
-      alter(itemAt(cib.nodes, 0, '30:3'), {
+      alter(itemAt(cib.nodes, 0, '32:3'), {
         permanent: concat(
-          itemAt(cib.nodes, 0, '30:29').permanent,
+          itemAt(cib.nodes, 0, '32:29').permanent,
           set(mapOf<string, Value>([['#satellite', value('true', null, null)]])),
         ),
       }),
-      '30:3',
+      '32:3',
     ),
   })
   return Cluster$({ source: '', cib, hosts: keepPairs(seats, (n, h) => h <= members) })
 }
 
-/** `web` is banned from the satellite. (spec/cluster/models/remote-world.mu:35) */
+/** `web` is banned from the satellite. (spec/cluster/models/remote-world.mu:37) */
 export function besideSatellite(members: number): Cluster {
   let cluster: Cluster = withSatellite(members)
   const there = Attribute$({
@@ -176,7 +178,7 @@ export function besideSatellite(members: number): Cluster {
   const ban = Location$({
     name: '',
     resource: 0,
-    role: 0,
+    role: unknown_,
     rule: there,
     score: negate(infinity),
     attribute: null,
@@ -234,16 +236,16 @@ function reactOfAdopter(name: string): Reaction<AdopterWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:60 */
+/** spec/cluster/models/remote-world.mu:70 */
 function onRegular(x: AdopterWork, { ring }: Regular): void {
   const { state } = x
   state.formed = x.wrote(2, ring)
 }
 
-/** spec/cluster/models/remote-world.mu:61 */
+/** spec/cluster/models/remote-world.mu:71 */
 function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): void {
   const { self, state } = x
-  state.chosen = x.wrote(3, quorate && self === min(members, '62:35'))
+  state.chosen = x.wrote(3, quorate && self === min(members, '72:35'))
   if (x.asked(4, state.chosen && !state.open)) {
     x.send(Knock$({ kind: 'Knock', ring: state.formed }), outpost)
   }
@@ -252,7 +254,7 @@ function onQuorumChanged(x: AdopterWork, { quorate, members }: QuorumChanged): v
   close(x)
 }
 
-/** spec/cluster/models/remote-world.mu:68 */
+/** spec/cluster/models/remote-world.mu:78 */
 function onOpened(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -264,7 +266,7 @@ function onOpened(x: AdopterWork): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:73 */
+/** spec/cluster/models/remote-world.mu:83 */
 function onListening(x: AdopterWork): void {
   const { state } = x
   close(x)
@@ -273,19 +275,19 @@ function onListening(x: AdopterWork): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:77 */
+/** spec/cluster/models/remote-world.mu:87 */
 function onGone(x: AdopterWork, { peer }: Gone): void {
   if (x.asked(9, peer === outpost)) {
     close(x)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:84 */
+/** spec/cluster/models/remote-world.mu:94 */
 function onPrepare(x: AdopterWork, { satellite, tenure: session, directive, notice }: Prepare): void {
   x.emit(Prepared$({ kind: 'Prepared', satellite, tenure: session, directive, notice, call: '' }))
 }
 
-/** spec/cluster/models/remote-world.mu:80 */
+/** spec/cluster/models/remote-world.mu:90 */
 function close(x: AdopterWork): void {
   const { state } = x
   if (x.asked(0, state.open)) {
@@ -301,16 +303,16 @@ const settingsOfAdopter: Settings<AdopterConfig> = {
 }
 
 const sitesOfAdopter: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 81, column: 8, text: 'open' },
-  /* 1 */ { kind: 'assign', file, line: 82, column: 5, text: 'open := false', field: 'open' },
-  /* 2 */ { kind: 'assign', file, line: 60, column: 22, text: 'formed := ring', field: 'formed' },
-  /* 3 */ { kind: 'assign', file, line: 62, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
-  /* 4 */ { kind: 'if', file, line: 63, column: 8, text: 'chosen and not open' },
-  /* 5 */ { kind: 'when', file, line: 64, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
-  /* 6 */ { kind: 'assign', file, line: 70, column: 5, text: 'open := chosen', field: 'open' },
-  /* 7 */ { kind: 'if', file, line: 71, column: 8, text: 'chosen' },
-  /* 8 */ { kind: 'if', file, line: 75, column: 8, text: 'chosen' },
-  /* 9 */ { kind: 'if', file, line: 78, column: 8, text: 'peer == outpost' },
+  /* 0 */ { kind: 'if', file, line: 91, column: 8, text: 'open' },
+  /* 1 */ { kind: 'assign', file, line: 92, column: 5, text: 'open := false', field: 'open' },
+  /* 2 */ { kind: 'assign', file, line: 70, column: 22, text: 'formed := ring', field: 'formed' },
+  /* 3 */ { kind: 'assign', file, line: 72, column: 5, text: 'chosen := quorate and self == min(members)', field: 'chosen' },
+  /* 4 */ { kind: 'if', file, line: 73, column: 8, text: 'chosen and not open' },
+  /* 5 */ { kind: 'when', file, line: 74, column: 10, text: 'open and not chosen', reason: 'the connection need not be closed' },
+  /* 6 */ { kind: 'assign', file, line: 80, column: 5, text: 'open := chosen', field: 'open' },
+  /* 7 */ { kind: 'if', file, line: 81, column: 8, text: 'chosen' },
+  /* 8 */ { kind: 'if', file, line: 85, column: 8, text: 'chosen' },
+  /* 9 */ { kind: 'if', file, line: 88, column: 8, text: 'peer == outpost' },
 ]
 
 const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
@@ -324,7 +326,7 @@ const rulesOfAdopter: Rules<AdopterConfig, AdopterState> = {
   draft: (before, write) => produce<AdopterState, Open<AdopterState>>(before, write),
 }
 
-/** spec/cluster/models/remote-world.mu:54 */
+/** spec/cluster/models/remote-world.mu:64 */
 export const Adopter: Machine<AdopterConfig, AdopterState, {
   hears: Regular | QuorumChanged | Gone | Prepare,
   emits: Unlinked | Linked | Prepared,
@@ -333,7 +335,7 @@ export const Adopter: Machine<AdopterConfig, AdopterState, {
   kind: 'machine',
   name: 'Adopter',
   module: 'cluster/models/remote-world',
-  hash: '1195d3c6ef5629b0d3d6cde1848224821324ac9a986c30f6d2bdb6e980497664',
+  hash: '9639b2ea400befc63714aeb93bcb1eeaa17b5992ba626e7b27f4ee8aaddf7a7b',
   config: settingsOfAdopter.fields,
   phases: [],
   state: rulesOfAdopter.state,
@@ -406,13 +408,13 @@ function reactOfOutpost(name: string): Reaction<OutpostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:102 */
+/** spec/cluster/models/remote-world.mu:112 */
 function onStart(x: OutpostWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/remote-world.mu:103 */
+/** spec/cluster/models/remote-world.mu:113 */
 function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   const { config, state } = x
   state.welcomed = x.wrote(4, true)
@@ -420,7 +422,7 @@ function onWelcome(x: OutpostWork, { boots }: Welcome): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/cluster/models/remote-world.mu:108 */
+/** spec/cluster/models/remote-world.mu:118 */
 function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   const { state } = x
   // the satellite is unreachable, or has had a parent from a later ring
@@ -431,29 +433,29 @@ function onKnock(x: OutpostWork, { ring }: Knock, peer: NodeId): void {
   x.emit(Attached$({ kind: 'Attached', parent: peer, bond: Place$({ ring, index: 0, part: null }) }))
 }
 
-/** spec/cluster/models/remote-world.mu:116 */
+/** spec/cluster/models/remote-world.mu:126 */
 function onClosed(x: OutpostWork, peer: NodeId): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:117 */
+/** spec/cluster/models/remote-world.mu:127 */
 function onGoneOfOutpost(x: OutpostWork, { peer }: Gone): void {
   detach(x, peer)
 }
 
-/** spec/cluster/models/remote-world.mu:123 */
+/** spec/cluster/models/remote-world.mu:133 */
 function onSnap(x: OutpostWork): void {
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:124 */
+/** spec/cluster/models/remote-world.mu:134 */
 function onIsolate(x: OutpostWork): void {
   const { state } = x
   state.isolated = x.wrote(8, true)
   snap(x)
 }
 
-/** spec/cluster/models/remote-world.mu:133 */
+/** spec/cluster/models/remote-world.mu:143 */
 function onReconnect(x: OutpostWork): void {
   const { config, state } = x
   if (!x.asked(9, state.isolated)) return x.refuse(9) // it is in reach
@@ -461,22 +463,22 @@ function onReconnect(x: OutpostWork): void {
   x.send(Listening$({ kind: 'Listening' }), config.members)
 }
 
-/** spec/cluster/models/remote-world.mu:138 */
+/** spec/cluster/models/remote-world.mu:148 */
 function onKillDaemon(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:139 */
+/** spec/cluster/models/remote-world.mu:149 */
 function onKill(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:140 */
+/** spec/cluster/models/remote-world.mu:150 */
 function onReleased(x: OutpostWork): void {
   end(x)
 }
 
-/** spec/cluster/models/remote-world.mu:118 */
+/** spec/cluster/models/remote-world.mu:128 */
 function detach(x: OutpostWork, peer: NodeId): void {
   const { state } = x
   if (!x.asked(0, state.parent === peer)) return // the peer is not the current parent
@@ -484,7 +486,7 @@ function detach(x: OutpostWork, peer: NodeId): void {
   x.emit(Detached$({ kind: 'Detached' }))
 }
 
-/** spec/cluster/models/remote-world.mu:128 */
+/** spec/cluster/models/remote-world.mu:138 */
 function snap(x: OutpostWork): void {
   const { self, state } = x
   if (!x.asked(2, state.parent !== null)) return // it has no connection
@@ -492,7 +494,7 @@ function snap(x: OutpostWork): void {
   detach(x, state.parent ?? self)
 }
 
-/** spec/cluster/models/remote-world.mu:141 */
+/** spec/cluster/models/remote-world.mu:151 */
 function end(x: OutpostWork): void {
   const { state } = x
   if (!x.asked(3, state.welcomed)) return // the input is for an earlier incarnation
@@ -509,17 +511,17 @@ const settingsOfOutpost: Settings<OutpostConfig> = {
 }
 
 const sitesOfOutpost: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 119, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
-  /* 1 */ { kind: 'assign', file, line: 120, column: 5, text: 'parent := None', field: 'parent' },
-  /* 2 */ { kind: 'when', file, line: 129, column: 10, text: 'parent != None', reason: 'it has no connection' },
-  /* 3 */ { kind: 'when', file, line: 142, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'assign', file, line: 104, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 5 */ { kind: 'when', file, line: 109, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
-  /* 6 */ { kind: 'assign', file, line: 111, column: 5, text: 'latest := ring.seq', field: 'latest' },
-  /* 7 */ { kind: 'assign', file, line: 112, column: 5, text: 'parent := Some(peer)', field: 'parent' },
-  /* 8 */ { kind: 'assign', file, line: 125, column: 5, text: 'isolated := true', field: 'isolated' },
-  /* 9 */ { kind: 'when', file, line: 134, column: 10, text: 'isolated', reason: 'it is in reach' },
-  /* 10 */ { kind: 'assign', file, line: 135, column: 5, text: 'isolated := false', field: 'isolated' },
+  /* 0 */ { kind: 'when', file, line: 129, column: 10, text: 'parent == Some(peer)', reason: 'the peer is not the current parent' },
+  /* 1 */ { kind: 'assign', file, line: 130, column: 5, text: 'parent := None', field: 'parent' },
+  /* 2 */ { kind: 'when', file, line: 139, column: 10, text: 'parent != None', reason: 'it has no connection' },
+  /* 3 */ { kind: 'when', file, line: 152, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 4 */ { kind: 'assign', file, line: 114, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 5 */ { kind: 'when', file, line: 119, column: 10, text: 'welcomed and not isolated and ring.seq >= latest', reason: 'the satellite is unreachable, or has had a parent from a later ring' },
+  /* 6 */ { kind: 'assign', file, line: 121, column: 5, text: 'latest := ring.seq', field: 'latest' },
+  /* 7 */ { kind: 'assign', file, line: 122, column: 5, text: 'parent := Some(peer)', field: 'parent' },
+  /* 8 */ { kind: 'assign', file, line: 135, column: 5, text: 'isolated := true', field: 'isolated' },
+  /* 9 */ { kind: 'when', file, line: 144, column: 10, text: 'isolated', reason: 'it is in reach' },
+  /* 10 */ { kind: 'assign', file, line: 145, column: 5, text: 'isolated := false', field: 'isolated' },
 ]
 
 const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
@@ -534,7 +536,7 @@ const rulesOfOutpost: Rules<OutpostConfig, OutpostState> = {
   draft: (before, write) => produce<OutpostState, Open<OutpostState>>(before, write),
 }
 
-/** spec/cluster/models/remote-world.mu:89 */
+/** spec/cluster/models/remote-world.mu:99 */
 export const Outpost: Machine<OutpostConfig, OutpostState, {
   hears: Gone | Snap | Isolate | Reconnect | Kill | Released,
   emits: Detached | Dark | Booted | Attached,
@@ -543,7 +545,7 @@ export const Outpost: Machine<OutpostConfig, OutpostState, {
   kind: 'machine',
   name: 'Outpost',
   module: 'cluster/models/remote-world',
-  hash: '8beb2b269bc7e59e148a25c27f44b7cbe118440c27c71df79b3afdaf4af43164',
+  hash: '49c4e351c6135cea98a2fb4eccd97609069ce243fd963e261914fc6e7c4c23b0',
   config: settingsOfOutpost.fields,
   phases: [],
   state: rulesOfOutpost.state,
@@ -609,25 +611,25 @@ function reactOfOnSatellite(name: string): Reaction<OnSatelliteWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/remote-world.mu:159 */
+/** spec/cluster/models/remote-world.mu:169 */
 function onRun(x: OnSatelliteWork, { job }: Run, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, node === outpost)) return x.refuse(0) // it is a member
-  x.assert(1, 'startedOnce', job.task !== 'start' || !state.running)
-  if (x.asked(2, job.task === 'stop')) {
+  x.assert(1, 'startedOnce', job.task !== taskStart || !state.running)
+  if (x.asked(2, job.task === taskStop)) {
     state.stopped = x.wrote(3, true)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:164 */
+/** spec/cluster/models/remote-world.mu:174 */
 function onActivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, node === outpost)) return x.refuse(4) // it is a member
   state.running = x.wrote(5, true)
-  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '167:5'))
+  state.starts = x.wrote(6, within(state.starts === 0 ? 1 : 2, 0, 2, '177:5'))
 }
 
-/** spec/cluster/models/remote-world.mu:169 */
+/** spec/cluster/models/remote-world.mu:179 */
 function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   const { state } = x
   if (x.asked(7, node === outpost)) {
@@ -635,7 +637,7 @@ function onDeactivated(x: OnSatelliteWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/remote-world.mu:172 */
+/** spec/cluster/models/remote-world.mu:182 */
 function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   if (x.asked(9, machine === outpost)) {
@@ -643,7 +645,7 @@ function onPoweredOff(x: OnSatelliteWork, { machine }: PoweredOff, node: NodeId)
   }
 }
 
-/** spec/cluster/models/remote-world.mu:175 */
+/** spec/cluster/models/remote-world.mu:185 */
 function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(11, target === outpost)) {
@@ -651,7 +653,7 @@ function onShoot(x: OnSatelliteWork, { node: target }: Shoot, node: NodeId): voi
   }
 }
 
-/** spec/cluster/models/remote-world.mu:178 */
+/** spec/cluster/models/remote-world.mu:188 */
 function onTwice(x: OnSatelliteWork, node: NodeId): void {
   x.assert(13, 'oneAtATime', false)
 }
@@ -663,20 +665,20 @@ const settingsOfOnSatellite: Settings<OnSatelliteConfig> = {
 }
 
 const sitesOfOnSatellite: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 160, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 1 */ { kind: 'assert', file, line: 161, column: 25, text: 'job.task != "start" or not running' },
-  /* 2 */ { kind: 'if', file, line: 162, column: 8, text: 'job.task == "stop"' },
-  /* 3 */ { kind: 'assign', file, line: 162, column: 29, text: 'stopped := true', field: 'stopped' },
-  /* 4 */ { kind: 'when', file, line: 165, column: 10, text: 'node == outpost', reason: 'it is a member' },
-  /* 5 */ { kind: 'assign', file, line: 166, column: 5, text: 'running := true', field: 'running' },
-  /* 6 */ { kind: 'assign', file, line: 167, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
-  /* 7 */ { kind: 'if', file, line: 170, column: 8, text: 'node == outpost' },
-  /* 8 */ { kind: 'assign', file, line: 170, column: 26, text: 'running := false', field: 'running' },
-  /* 9 */ { kind: 'if', file, line: 173, column: 8, text: 'machine == outpost' },
-  /* 10 */ { kind: 'assign', file, line: 173, column: 29, text: 'running := false', field: 'running' },
-  /* 11 */ { kind: 'if', file, line: 176, column: 8, text: 'target == outpost' },
-  /* 12 */ { kind: 'assign', file, line: 176, column: 28, text: 'shot := true', field: 'shot' },
-  /* 13 */ { kind: 'assert', file, line: 178, column: 53, text: 'false' },
+  /* 0 */ { kind: 'when', file, line: 170, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 1 */ { kind: 'assert', file, line: 171, column: 25, text: 'job.task != taskStart or not running' },
+  /* 2 */ { kind: 'if', file, line: 172, column: 8, text: 'job.task == taskStop' },
+  /* 3 */ { kind: 'assign', file, line: 172, column: 31, text: 'stopped := true', field: 'stopped' },
+  /* 4 */ { kind: 'when', file, line: 175, column: 10, text: 'node == outpost', reason: 'it is a member' },
+  /* 5 */ { kind: 'assign', file, line: 176, column: 5, text: 'running := true', field: 'running' },
+  /* 6 */ { kind: 'assign', file, line: 177, column: 5, text: 'starts := if starts == 0 then 1 else 2', field: 'starts' },
+  /* 7 */ { kind: 'if', file, line: 180, column: 8, text: 'node == outpost' },
+  /* 8 */ { kind: 'assign', file, line: 180, column: 26, text: 'running := false', field: 'running' },
+  /* 9 */ { kind: 'if', file, line: 183, column: 8, text: 'machine == outpost' },
+  /* 10 */ { kind: 'assign', file, line: 183, column: 29, text: 'running := false', field: 'running' },
+  /* 11 */ { kind: 'if', file, line: 186, column: 8, text: 'target == outpost' },
+  /* 12 */ { kind: 'assign', file, line: 186, column: 28, text: 'shot := true', field: 'shot' },
+  /* 13 */ { kind: 'assert', file, line: 188, column: 53, text: 'false' },
 ]
 
 const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
@@ -693,13 +695,13 @@ const rulesOfOnSatellite: Rules<OnSatelliteConfig, OnSatelliteState> = {
 
 /**
  * Records the starts and stops of the satellite's resource, and whether a fence device was called for the satellite.
- * (spec/cluster/models/remote-world.mu:152)
+ * (spec/cluster/models/remote-world.mu:162)
  */
 export const OnSatellite: Machine<OnSatelliteConfig, OnSatelliteState> = {
   kind: 'monitor',
   name: 'OnSatellite',
   module: 'cluster/models/remote-world',
-  hash: '9ac859cb7a628c0d34fb845f197d467e525fcee34595bf6642d7bc14618db605',
+  hash: '80732e8387e8a3a8241c88fba78b3dd48c20f5e02254a0c245a34225b13cd3e9',
   config: settingsOfOnSatellite.fields,
   phases: [],
   state: rulesOfOnSatellite.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'b7f88787dfe3ef4c04eb6752f6a56915579ebd31e0bee321c5ed1d8f6aef5cb8',
+  hash: 'f97053a5f88e460a20399422b03827780814542af9365ae90d5b3b42f67db12c',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -41,7 +41,18 @@ import { promotable, set, sized, value } from '../../cluster/models/cibs.ts'
 import { labelIn } from '../../cluster/models/world.ts'
 import { type Ending, type Job, JobShape, isAdoptingProbe, isProbe, valueOne } from '../../cluster/outcomes.ts'
 import type { Constraint, Location, Operation, Order, ResourceEntry, Ticket } from '../../policy/cib.ts'
+import {
+  exitError,
+  exitNotRunning,
+  exitOk,
+  statusDone,
+  taskMonitor,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
+import { unknown_ } from '../../policy/state.ts'
 import type { Rule, Value } from '../../policy/values.ts'
 
 /**
@@ -68,14 +79,14 @@ const ParametersCompared$ = maker<ParametersCompared>('kind', 'job', 'change')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/settling.mu:82 */
+/** spec/cluster/models/settling.mu:85 */
 export function startOrder(first2: number, next: number): Order {
   return Order$({
     name: 'order',
     first: first2,
-    firstTask: 'start',
+    firstTask: taskStart,
     next,
-    nextTask: 'start',
+    nextTask: taskStart,
     strength: 'Mandatory',
     symmetrical: null,
     requireAll: true,
@@ -85,11 +96,11 @@ export function startOrder(first2: number, next: number): Order {
 /**
  * `web` starts after an interleaved clone, which starts after a clone with a single instance. The second instance of the former can never
  * start, so the scheduler restarts `web` in every transition. The resource `shop` needs a ticket.
- * (spec/cluster/models/settling.mu:96)
+ * (spec/cluster/models/settling.mu:99)
  */
 export function behindUnrunnableInstance(): Cluster {
   const given2 = sized(2)
-  const web = itemAt(given2.cib.resources, 0, '98:13')
+  const web = itemAt(given2.cib.resources, 0, '101:13')
   const single = set(mapOf<string, Value>([['clone-max', alter(value('1', null, null), { score: 1, number: 1 })]]))
   const interleaved = set(mapOf<string, Value>([['interleave', value('true', true, null)]]))
   return alter(given2, {
@@ -105,13 +116,13 @@ export function behindUnrunnableInstance(): Cluster {
       constraints: List.of<Constraint>(
         Ordered$({ kind: 'Ordered', _1: startOrder(1, 3) }),
         Ordered$({ kind: 'Ordered', _1: startOrder(3, 0) }),
-        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 5, role: 0, loss: 'stop' }) }),
+        Needs$({ kind: 'Needs', _1: Ticket$({ ticket: 'shop', resource: 5, role: unknown_, loss: 'stop' }) }),
       ),
     }),
   })
 }
 
-/** spec/cluster/models/settling.mu:139 */
+/** spec/cluster/models/settling.mu:142 */
 export function withOtherAgent(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
@@ -119,27 +130,27 @@ export function withOtherAgent(given2: Cluster): Cluster {
       resources: replaceAt(
         given3.cib.resources,
         0,
-        alter(itemAt(given3.cib.resources, 0, '139:43'), { type: 'Other' }),
-        '139:43',
+        alter(itemAt(given3.cib.resources, 0, '142:43'), { type: 'Other' }),
+        '142:43',
       ),
     }),
   })
   return given3
 }
 
-/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:163) */
+/** `address` may run only where the attribute `up` is set. (spec/cluster/models/settling.mu:166) */
 export function needingAttribute(given2: Cluster): Cluster {
   let given3: Cluster = given2
   given3 = alter(given3, {
     cib: alter(given3.cib, {
-      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '164:54'), { name: 'address' })),
+      resources: append(given3.cib.resources, alter(itemAt(given3.cib.resources, 0, '167:54'), { name: 'address' })),
     }),
   })
   const rule = Attribute$({ kind: 'Attribute', name: 'up', test: 'Undefined', than: valueOne, as: 'Text' })
   const location = Location$({
     name: 'up',
     resource: 1,
-    role: 0,
+    role: unknown_,
     rule,
     score: negate(infinity),
     attribute: null,
@@ -153,7 +164,7 @@ export function needingAttribute(given2: Cluster): Cluster {
 
 /**
  * A promotable clone without monitors, whose first node has the highest promotion score.
- * (spec/cluster/models/settling.mu:223)
+ * (spec/cluster/models/settling.mu:226)
  */
 export function favouringFirst(count: number): Cluster {
   let cluster: Cluster = promotable(sized(count), false)
@@ -162,8 +173,8 @@ export function favouringFirst(count: number): Cluster {
       resources: replaceAt(
         cluster.cib.resources,
         1,
-        alter(itemAt(cluster.cib.resources, 1, '225:3'), { operations: List.of<Operation>() }),
-        '225:3',
+        alter(itemAt(cluster.cib.resources, 1, '228:3'), { operations: List.of<Operation>() }),
+        '228:3',
       ),
     }),
   })
@@ -172,15 +183,15 @@ export function favouringFirst(count: number): Cluster {
       nodes: replaceAt(
         cluster.cib.nodes,
         0,
-        alter(itemAt(cluster.cib.nodes, 0, '226:3'), {
+        alter(itemAt(cluster.cib.nodes, 0, '229:3'), {
           promotions: replaceAt(
-            itemAt(cluster.cib.nodes, 0, '226:3').promotions,
+            itemAt(cluster.cib.nodes, 0, '229:3').promotions,
             0,
-            alter(itemAt(itemAt(cluster.cib.nodes, 0, '226:3').promotions, 0, '226:3'), { score: 1000 }),
-            '226:3',
+            alter(itemAt(itemAt(cluster.cib.nodes, 0, '229:3').promotions, 0, '229:3'), { score: 1000 }),
+            '229:3',
           ),
         }),
-        '226:3',
+        '229:3',
       ),
     }),
   })
@@ -253,34 +264,34 @@ function react(name: string): Reaction<PromptAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/settling.mu:43 */
+/** spec/cluster/models/settling.mu:45 */
 function onReconfigured(x: PromptAgentsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(0, labelIn(cluster))
 }
 
-/** spec/cluster/models/settling.mu:44 */
+/** spec/cluster/models/settling.mu:46 */
 function onRun(x: PromptAgentsWork, { job }: Run): void {
   const { config, self, state } = x
-  if (x.asked(1, job.task === 'start')) {
+  if (x.asked(1, job.task === taskStart)) {
     state.active = x.wrote(2, union(state.active, setOf<string>([job.name])))
   }
-  if (x.asked(3, job.task === 'stop')) {
+  if (x.asked(3, job.task === taskStop)) {
     state.active = x.wrote(4, without(state.active, setOf<string>([job.name])))
     state.stops = x.wrote(5, append(state.stops, job.name))
   }
-  if (x.asked(6, job.task === 'promote')) {
-    state.promotions = x.wrote(7, int(state.promotions + 1, '50:46'))
+  if (x.asked(6, job.task === taskPromote)) {
+    state.promotions = x.wrote(7, int(state.promotions + 1, '52:48'))
   }
   if (x.asked(8, isProbe(job))) {
     state.probedBy = x.wrote(9, union(state.probedBy, setOf<string>([job.type])))
   }
-  if (x.asked(10, job.name === 'web' && (job.task === 'start' || isAdoptingProbe(job)))) {
+  if (x.asked(10, job.name === 'web' && (job.task === taskStart || isAdoptingProbe(job)))) {
     state.recorded = x.wrote(11, state.configured)
   }
-  if (x.asked(12, config.publishes && job.name === 'web' && among<string>(job.task, 'start', 'stop'))) {
+  if (x.asked(12, config.publishes && job.name === 'web' && among<string>(job.task, taskStart, taskStop))) {
     state.writing = x.wrote(13, job)
-    const assignment = job.task === 'start'
+    const assignment = job.task === taskStart
       ? Assign$({
           kind: 'Assign',
           value: AttributeValue$({ exact: '1', parsed: valueOne, promotion: null, health: false }),
@@ -296,12 +307,12 @@ function onRun(x: PromptAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/settling.mu:63 */
+/** spec/cluster/models/settling.mu:65 */
 function onAttributeUpdated(x: PromptAgentsWork): void {
   x.arm(exits, 1000)
 }
 
-/** spec/cluster/models/settling.mu:64 */
+/** spec/cluster/models/settling.mu:66 */
 function onExits(x: PromptAgentsWork): void {
   const { state } = x
   if (!x.asked(14, state.writing !== null)) return x.refuse(14) // no agent waits
@@ -312,7 +323,7 @@ function onExits(x: PromptAgentsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/settling.mu:74 */
+/** spec/cluster/models/settling.mu:77 */
 function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): void {
   const { state } = x
   x.emit(ParametersCompared$({
@@ -322,12 +333,14 @@ function onCompareParameters(x: PromptAgentsWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/settling.mu:69 */
+/** spec/cluster/models/settling.mu:71 */
 function end(x: PromptAgentsWork, job: Job): void {
   const { config, self, state } = x
-  const fails = job.task === 'promote' && has(config.faulty, self) && state.promotions <= config.failedPromotions
-  const code: number = fails ? 1 : job.task === 'monitor' && !has(state.active, job.name) ? 7 : 0
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
+  const fails = job.task === taskPromote && has(config.faulty, self) && state.promotions <= config.failedPromotions
+  const code: number = fails
+    ? exitError
+    : job.task === taskMonitor && !has(state.active, job.name) ? exitNotRunning : exitOk
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settings: Settings<PromptAgentsConfig> = {
@@ -345,22 +358,22 @@ const settings: Settings<PromptAgentsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 43, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 1 */ { kind: 'if', file, line: 45, column: 8, text: 'job.task == "start"' },
-  /* 2 */ { kind: 'assign', file, line: 45, column: 30, text: 'active := active + { job.name }', field: 'active' },
-  /* 3 */ { kind: 'if', file, line: 46, column: 8, text: 'job.task == "stop"' },
-  /* 4 */ { kind: 'assign', file, line: 47, column: 7, text: 'active := active - { job.name }', field: 'active' },
-  /* 5 */ { kind: 'assign', file, line: 48, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
-  /* 6 */ { kind: 'if', file, line: 50, column: 8, text: 'job.task == "promote"' },
-  /* 7 */ { kind: 'assign', file, line: 50, column: 32, text: 'promotions := promotions + 1', field: 'promotions' },
-  /* 8 */ { kind: 'if', file, line: 51, column: 8, text: 'isProbe(job)' },
-  /* 9 */ { kind: 'assign', file, line: 51, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
-  /* 10 */ { kind: 'if', file, line: 52, column: 8, text: 'job.name == "web" and (job.task == "start" or isAdoptingProbe(job))' },
-  /* 11 */ { kind: 'assign', file, line: 53, column: 7, text: 'recorded := configured', field: 'recorded' },
-  /* 12 */ { kind: 'if', file, line: 55, column: 8, text: 'config.publishes and job.name == "web" and job.task in { "start", "stop" }' },
-  /* 13 */ { kind: 'assign', file, line: 56, column: 7, text: 'writing := Some(job)', field: 'writing' },
-  /* 14 */ { kind: 'when', file, line: 65, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
-  /* 15 */ { kind: 'assign', file, line: 66, column: 5, text: 'writing := None', field: 'writing' },
+  /* 0 */ { kind: 'assign', file, line: 45, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 1 */ { kind: 'if', file, line: 47, column: 8, text: 'job.task == taskStart' },
+  /* 2 */ { kind: 'assign', file, line: 47, column: 32, text: 'active := active + { job.name }', field: 'active' },
+  /* 3 */ { kind: 'if', file, line: 48, column: 8, text: 'job.task == taskStop' },
+  /* 4 */ { kind: 'assign', file, line: 49, column: 7, text: 'active := active - { job.name }', field: 'active' },
+  /* 5 */ { kind: 'assign', file, line: 50, column: 7, text: 'stops := append(stops, job.name)', field: 'stops' },
+  /* 6 */ { kind: 'if', file, line: 52, column: 8, text: 'job.task == taskPromote' },
+  /* 7 */ { kind: 'assign', file, line: 52, column: 34, text: 'promotions := promotions + 1', field: 'promotions' },
+  /* 8 */ { kind: 'if', file, line: 53, column: 8, text: 'isProbe(job)' },
+  /* 9 */ { kind: 'assign', file, line: 53, column: 23, text: 'probedBy := probedBy + { job.type }', field: 'probedBy' },
+  /* 10 */ { kind: 'if', file, line: 54, column: 8, text: 'job.name == "web" and (job.task == taskStart or isAdoptingProbe(job))' },
+  /* 11 */ { kind: 'assign', file, line: 55, column: 7, text: 'recorded := configured', field: 'recorded' },
+  /* 12 */ { kind: 'if', file, line: 57, column: 8, text: 'config.publishes and job.name == "web" and job.task in { taskStart, taskStop }' },
+  /* 13 */ { kind: 'assign', file, line: 58, column: 7, text: 'writing := Some(job)', field: 'writing' },
+  /* 14 */ { kind: 'when', file, line: 67, column: 10, text: 'writing is Some(job)', reason: 'no agent waits' },
+  /* 15 */ { kind: 'assign', file, line: 68, column: 5, text: 'writing := None', field: 'writing' },
 ]
 
 const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
@@ -381,7 +394,7 @@ const rules: Rules<PromptAgentsConfig, PromptAgentsState> = {
 /**
  * Agents that end at once. With `publishes`, that of `web` sets the attribute `up` when it starts, and deletes it when it stops.
  * Only the first `failedPromotions` promotions on the `faulty` nodes fail.
- * (spec/cluster/models/settling.mu:23)
+ * (spec/cluster/models/settling.mu:25)
  */
 export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   hears: Reconfigured | Run | AttributeUpdated | CompareParameters,
@@ -391,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '630d0185027b50cdde2c0fd3082432de1e749408d1984640068cd3c50a8f7bb2',
+  hash: '80f3d3acdff70e836fa9f806a66030fba68782115354c1f2000c679c3f787a3e',
   config: settings.fields,
   phases: [],
   state: rules.state,

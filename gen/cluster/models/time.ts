@@ -42,6 +42,7 @@ import { set, sized, value, withOption } from '../../cluster/models/cibs.ts'
 import { failed } from '../../cluster/outcomes.ts'
 import type { Calendar, Constraint, Location } from '../../policy/cib.ts'
 import { type DateExpression, type Instant, type LocalTime, holdsAt } from '../../policy/dates.ts'
+import { unknown_ } from '../../policy/state.ts'
 import type { Rule, Value } from '../../policy/values.ts'
 
 /**
@@ -51,13 +52,13 @@ import type { Rule, Value } from '../../policy/values.ts'
 const file = 'spec/cluster/models/time.mu'
 const { int } = partialOps(file)
 
-/** Ten seconds pass on the clock of one node. (spec/cluster/models/time.mu:24) */
+/** Ten seconds pass on the clock of one node. (spec/cluster/models/time.mu:26) */
 export type Elapse = Rec & { readonly kind: 'Elapse' }
 
-/** The runtime's periodic tick. (spec/cluster/models/time.mu:26) */
+/** The runtime's periodic tick. (spec/cluster/models/time.mu:28) */
 export type Tick = Rec & { readonly kind: 'Tick' }
 
-/** An operator refreshes `web` on node 1. (spec/cluster/models/time.mu:28) */
+/** An operator refreshes `web` on node 1. (spec/cluster/models/time.mu:30) */
 export type RefreshFirst = Rec & { readonly kind: 'RefreshFirst' }
 
 export const ElapseShape: RecordShape = { kind: 'record', name: 'Elapse', tag: true, fields: [] }
@@ -90,7 +91,7 @@ export const lifetime: DateExpression = Period$({
 
 /**
  * `web` is banned from the first node during `lifetime`, and runs there otherwise.
- * (spec/cluster/models/time.mu:63)
+ * (spec/cluster/models/time.mu:65)
  */
 export function bannedForAWhile(given2: Cluster): Cluster {
   let given3: Cluster = given2
@@ -104,7 +105,7 @@ export function bannedForAWhile(given2: Cluster): Cluster {
   const preference = Location$({
     name: 'a',
     resource: 0,
-    role: 0,
+    role: unknown_,
     rule: onFirst,
     score: 100,
     attribute: null,
@@ -133,7 +134,7 @@ export function bannedForAWhile(given2: Cluster): Cluster {
   return given3
 }
 
-/** spec/cluster/models/time.mu:152 */
+/** spec/cluster/models/time.mu:154 */
 export function locking(count: number, limitMs: number): Cluster {
   let cluster: Cluster = withOption(sized(count), 'shutdown-lock', true)
   cluster = alter(cluster, {
@@ -191,32 +192,32 @@ function reactOfWallClock(name: string): Reaction<WallClockWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/time.mu:40 */
+/** spec/cluster/models/time.mu:42 */
 function onStart(x: WallClockWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
-    state.elapsed = x.wrote(1, int(state.elapsed - config.setBack, '41:29'))
+    state.elapsed = x.wrote(1, int(state.elapsed - config.setBack, '43:29'))
   }
   state.started = x.wrote(2, true)
 }
 
-/** spec/cluster/models/time.mu:44 */
+/** spec/cluster/models/time.mu:46 */
 function onElapse(x: WallClockWork): void {
   const { state } = x
-  state.elapsed = x.wrote(3, int(state.elapsed + 10, '44:26'))
+  state.elapsed = x.wrote(3, int(state.elapsed + 10, '46:26'))
 }
 
-/** spec/cluster/models/time.mu:45 */
+/** spec/cluster/models/time.mu:47 */
 function onTick(x: WallClockWork): void {
   x.emit(Clock$({ kind: 'Clock', now: shown(x) }))
 }
 
-/** spec/cluster/models/time.mu:46 */
+/** spec/cluster/models/time.mu:48 */
 function onReadClock(x: WallClockWork): void {
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: shown(x), offset: 0 }) }))
 }
 
-/** spec/cluster/models/time.mu:47 */
+/** spec/cluster/models/time.mu:49 */
 function onRefreshFirst(x: WallClockWork): void {
   x.emit(Ask$({
     kind: 'Ask',
@@ -228,9 +229,9 @@ function onRefreshFirst(x: WallClockWork): void {
   }))
 }
 
-/** spec/cluster/models/time.mu:39 */
+/** spec/cluster/models/time.mu:41 */
 function shown({ state }: WallClockReading): number {
-  return int(1000 + state.elapsed, '39:21')
+  return int(1000 + state.elapsed, '41:21')
 }
 
 const settingsOfWallClock: Settings<WallClockConfig> = {
@@ -244,10 +245,10 @@ const settingsOfWallClock: Settings<WallClockConfig> = {
 }
 
 const sitesOfWallClock: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 41, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 41, column: 18, text: 'elapsed := elapsed - config.setBack', field: 'elapsed' },
-  /* 2 */ { kind: 'assign', file, line: 42, column: 5, text: 'started := true', field: 'started' },
-  /* 3 */ { kind: 'assign', file, line: 44, column: 15, text: 'elapsed := elapsed + 10', field: 'elapsed' },
+  /* 0 */ { kind: 'if', file, line: 43, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 43, column: 18, text: 'elapsed := elapsed - config.setBack', field: 'elapsed' },
+  /* 2 */ { kind: 'assign', file, line: 44, column: 5, text: 'started := true', field: 'started' },
+  /* 3 */ { kind: 'assign', file, line: 46, column: 15, text: 'elapsed := elapsed + 10', field: 'elapsed' },
 ]
 
 const rulesOfWallClock: Rules<WallClockConfig, WallClockState> = {
@@ -260,7 +261,7 @@ const rulesOfWallClock: Rules<WallClockConfig, WallClockState> = {
   draft: (before, write) => produce<WallClockState, Open<WallClockState>>(before, write),
 }
 
-/** spec/cluster/models/time.mu:30 */
+/** spec/cluster/models/time.mu:32 */
 export const WallClock: Machine<WallClockConfig, WallClockState, {
   hears: Elapse | Tick | ReadClock | RefreshFirst,
   emits: Clock | ClockRead | Ask,
@@ -269,7 +270,7 @@ export const WallClock: Machine<WallClockConfig, WallClockState, {
   kind: 'machine',
   name: 'WallClock',
   module: 'cluster/models/time',
-  hash: 'db1fe3aec1d4cd24a22510d21a77597ad3d385d8d4c243d3b6fd7f2bb5058d94',
+  hash: '9d6d6a1ffa854630ebab488de4fe8527789246a16241b73629be10b6d72e8d3c',
   config: settingsOfWallClock.fields,
   phases: [],
   state: rulesOfWallClock.state,
@@ -323,7 +324,7 @@ function reactOfRuleTimes(name: string): Reaction<RuleTimesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/time.mu:88 */
+/** spec/cluster/models/time.mu:90 */
 function onPlanned(x: RuleTimesWork, { cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(0, calendarOf(cluster.cib) !== null)) return x.refuse(0) // the CIB has no date rules
@@ -337,7 +338,7 @@ function onPlanned(x: RuleTimesWork, { cluster }: Planned, node: NodeId): void {
   } else {}
 }
 
-/** spec/cluster/models/time.mu:94 */
+/** spec/cluster/models/time.mu:96 */
 function onCrash(x: RuleTimesWork, node: NodeId): void {
   const { state } = x
   state.past = x.wrote(5, without(state.past, setOf<NodeId>([node])))
@@ -350,12 +351,12 @@ const settingsOfRuleTimes: Settings<RuleTimesConfig> = {
 }
 
 const sitesOfRuleTimes: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 89, column: 10, text: 'calendarOf(cluster.cib) is Some(calendar)', reason: 'the CIB has no date rules' },
-  /* 1 */ { kind: 'assert', file, line: 90, column: 26, text: 'calendar.time != timeOfCompilation' },
-  /* 2 */ { kind: 'assert', file, line: 91, column: 26, text: 'node not in past or not holdsAt(lifetime, calendar.time)' },
-  /* 3 */ { kind: 'if', file, line: 92, column: 8, text: 'not holdsAt(lifetime, calendar.time)' },
-  /* 4 */ { kind: 'assign', file, line: 92, column: 47, text: 'past := past + { node }', field: 'past' },
-  /* 5 */ { kind: 'assign', file, line: 94, column: 22, text: 'past := past - { node }', field: 'past' },
+  /* 0 */ { kind: 'when', file, line: 91, column: 10, text: 'calendarOf(cluster.cib) is Some(calendar)', reason: 'the CIB has no date rules' },
+  /* 1 */ { kind: 'assert', file, line: 92, column: 26, text: 'calendar.time != timeOfCompilation' },
+  /* 2 */ { kind: 'assert', file, line: 93, column: 26, text: 'node not in past or not holdsAt(lifetime, calendar.time)' },
+  /* 3 */ { kind: 'if', file, line: 94, column: 8, text: 'not holdsAt(lifetime, calendar.time)' },
+  /* 4 */ { kind: 'assign', file, line: 94, column: 47, text: 'past := past + { node }', field: 'past' },
+  /* 5 */ { kind: 'assign', file, line: 96, column: 22, text: 'past := past - { node }', field: 'past' },
 ]
 
 const rulesOfRuleTimes: Rules<RuleTimesConfig, RuleTimesState> = {
@@ -367,12 +368,12 @@ const rulesOfRuleTimes: Rules<RuleTimesConfig, RuleTimesState> = {
   draft: (before, write) => produce<RuleTimesState, Open<RuleTimesState>>(before, write),
 }
 
-/** Watches the time as of which transitions are computed. (spec/cluster/models/time.mu:83) */
+/** Watches the time as of which transitions are computed. (spec/cluster/models/time.mu:85) */
 export const RuleTimes: Machine<RuleTimesConfig, RuleTimesState> = {
   kind: 'monitor',
   name: 'RuleTimes',
   module: 'cluster/models/time',
-  hash: 'e7c7cd67239c4573dc7b5c7f3805417a26005dd1aa94357a132b5c666600c6e6',
+  hash: 'dbf0a9c2e29c1d0bc839116c39453771552c1bccf8f420fa82805dc8fed9445b',
   config: settingsOfRuleTimes.fields,
   phases: [],
   state: rulesOfRuleTimes.state,
@@ -426,13 +427,13 @@ function reactOfRepeatedFailures(name: string): Reaction<RepeatedFailuresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/time.mu:226 */
+/** spec/cluster/models/time.mu:228 */
 function onClock(x: RepeatedFailuresWork, node: NodeId): void {
   const { state } = x
-  state.allowed = x.wrote(0, int(state.allowed + 2, '226:33'))
+  state.allowed = x.wrote(0, int(state.allowed + 2, '228:33'))
 }
 
-/** spec/cluster/models/time.mu:227 */
+/** spec/cluster/models/time.mu:229 */
 function onAnnounce(x: RepeatedFailuresWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   if (!x.asked(1, msg.kind === 'Ran')) return x.refuse(1) // it reports no failure
@@ -440,11 +441,11 @@ function onAnnounce(x: RepeatedFailuresWork, { word: msg }: Announce, node: Node
     const { job, ending } = msg
     if (!x.asked(2, failed(job, ending))) return x.refuse(2) // it reports no failure
     x.assert(3, 'actsOnFailure', state.allowed > 0)
-    state.allowed = x.wrote(4, int(state.allowed - 1, '230:16'))
+    state.allowed = x.wrote(4, int(state.allowed - 1, '232:16'))
   } else {}
 }
 
-/** spec/cluster/models/time.mu:232 */
+/** spec/cluster/models/time.mu:234 */
 function onRun(x: RepeatedFailuresWork, node: NodeId): void {
   const { state } = x
   x.assert(5, 'awaitsFencing', node !== 1 || state.allowed > 0)
@@ -457,12 +458,12 @@ const settingsOfRepeatedFailures: Settings<RepeatedFailuresConfig> = {
 }
 
 const sitesOfRepeatedFailures: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 226, column: 22, text: 'allowed := allowed + 2', field: 'allowed' },
-  /* 1 */ { kind: 'when', file, line: 228, column: 10, text: 'msg is OperationResult(job, ending) and failed(job, ending)', reason: 'it reports no failure' },
-  /* 2 */ { kind: 'when', file, line: 228, column: 50, text: 'failed(job, ending)', reason: 'it reports no failure' },
-  /* 3 */ { kind: 'assert', file, line: 229, column: 27, text: 'allowed > 0' },
-  /* 4 */ { kind: 'assign', file, line: 230, column: 5, text: 'allowed := allowed - 1', field: 'allowed' },
-  /* 5 */ { kind: 'assert', file, line: 232, column: 47, text: 'node != 1 or allowed > 0' },
+  /* 0 */ { kind: 'assign', file, line: 228, column: 22, text: 'allowed := allowed + 2', field: 'allowed' },
+  /* 1 */ { kind: 'when', file, line: 230, column: 10, text: 'msg is OperationResult(job, ending) and failed(job, ending)', reason: 'it reports no failure' },
+  /* 2 */ { kind: 'when', file, line: 230, column: 50, text: 'failed(job, ending)', reason: 'it reports no failure' },
+  /* 3 */ { kind: 'assert', file, line: 231, column: 27, text: 'allowed > 0' },
+  /* 4 */ { kind: 'assign', file, line: 232, column: 5, text: 'allowed := allowed - 1', field: 'allowed' },
+  /* 5 */ { kind: 'assert', file, line: 234, column: 47, text: 'node != 1 or allowed > 0' },
 ]
 
 const rulesOfRepeatedFailures: Rules<RepeatedFailuresConfig, RepeatedFailuresState> = {
@@ -476,13 +477,13 @@ const rulesOfRepeatedFailures: Rules<RepeatedFailuresConfig, RepeatedFailuresSta
 
 /**
  * A monitor and a stop may fail. Node 1 then acts again only if a periodic tick has let their failures expire.
- * (spec/cluster/models/time.mu:222)
+ * (spec/cluster/models/time.mu:224)
  */
 export const RepeatedFailures: Machine<RepeatedFailuresConfig, RepeatedFailuresState> = {
   kind: 'monitor',
   name: 'RepeatedFailures',
   module: 'cluster/models/time',
-  hash: '255dbbc653f635d14ee78727797eb2f879d50b193663fd0637fb2ccec31ab17f',
+  hash: '3307493da669e97935d9240de42f31fb4194e86260b5818f5868a7a0c41fb8dd',
   config: settingsOfRepeatedFailures.fields,
   phases: [],
   state: rulesOfRepeatedFailures.state,

@@ -21,6 +21,8 @@ import { type Cluster, type Ended, EndedShape, type Run, RunShape } from '../../
 import { ticketed } from '../../cluster/models/cibs.ts'
 import { type Ending, type Job, JobShape } from '../../cluster/outcomes.ts'
 import type { Cib, Constraint, Ticket } from '../../policy/cib.ts'
+import { exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop } from '../../policy/ocf.ts'
+import { unknown_ } from '../../policy/state.ts'
 
 /** A site in which `web` needs the ticket `shop`, and `replica` may run only while the site does not own it. */
 
@@ -33,16 +35,16 @@ const takes$ = maker<Takes>('kind', 'job')
 const Ending$ = maker<Ending>('status', 'code', 'at', 'reason')
 const Ended$ = maker<Ended>('kind', 'job', 'ending')
 
-/** spec/cluster/models/unowned.mu:17 */
+/** spec/cluster/models/unowned.mu:19 */
 export function withReplica(given2: Cluster): Cluster {
   return withOpposite(given2, 'replica')
 }
 
-/** spec/cluster/models/unowned.mu:18 */
+/** spec/cluster/models/unowned.mu:20 */
 export function withOpposite(given2: Cluster, name2: string): Cluster {
   let cib: Cib = ticketed(given2, 'stop').cib
-  const replica = Ticket$({ ticket: 'shop', resource: size(cib.resources), role: 0, loss: '' })
-  cib = alter(cib, { resources: append(cib.resources, alter(itemAt(cib.resources, 0, '21:42'), { name: name2 })) })
+  const replica = Ticket$({ ticket: 'shop', resource: size(cib.resources), role: unknown_, loss: '' })
+  cib = alter(cib, { resources: append(cib.resources, alter(itemAt(cib.resources, 0, '23:42'), { name: name2 })) })
   cib = alter(cib, { constraints: append(cib.constraints, Unowned$({ kind: 'Unowned', _1: replica })) })
   return alter(given2, { cib })
 }
@@ -86,10 +88,10 @@ function react(name: string): Reaction<TwoAgentsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/unowned.mu:33 */
+/** spec/cluster/models/unowned.mu:35 */
 function onRun(x: TwoAgentsWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(2, job.task === 'start')) {
+  if (x.asked(2, job.task === taskStart)) {
     state.services = x.wrote(3, union(state.services, setOf<string>([job.name])))
   }
   if (x.asked(4, job.interval === 0)) {
@@ -99,19 +101,19 @@ function onRun(x: TwoAgentsWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/unowned.mu:37 */
+/** spec/cluster/models/unowned.mu:39 */
 function onTakes(x: TwoAgentsWork, { job }: Takes): void {
   finish(x, job)
 }
 
-/** spec/cluster/models/unowned.mu:38 */
+/** spec/cluster/models/unowned.mu:40 */
 function finish(x: TwoAgentsWork, job: Job): void {
   const { state } = x
-  if (x.asked(0, job.task === 'stop')) {
+  if (x.asked(0, job.task === taskStop)) {
     state.services = x.wrote(1, without(state.services, setOf<string>([job.name])))
   }
-  const code: number = job.task !== 'monitor' || has(state.services, job.name) ? 0 : 7
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: 0, reason: '' }) }))
+  const code: number = job.task !== taskMonitor || has(state.services, job.name) ? exitOk : exitNotRunning
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: 0, reason: '' }) }))
 }
 
 const settings: Settings<TwoAgentsConfig> = {
@@ -121,11 +123,11 @@ const settings: Settings<TwoAgentsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 39, column: 8, text: 'job.task == "stop"' },
-  /* 1 */ { kind: 'assign', file, line: 39, column: 29, text: 'services := services - { job.name }', field: 'services' },
-  /* 2 */ { kind: 'if', file, line: 34, column: 8, text: 'job.task == "start"' },
-  /* 3 */ { kind: 'assign', file, line: 34, column: 30, text: 'services := services + { job.name }', field: 'services' },
-  /* 4 */ { kind: 'if', file, line: 35, column: 8, text: 'job.interval == 0' },
+  /* 0 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == taskStop' },
+  /* 1 */ { kind: 'assign', file, line: 41, column: 31, text: 'services := services - { job.name }', field: 'services' },
+  /* 2 */ { kind: 'if', file, line: 36, column: 8, text: 'job.task == taskStart' },
+  /* 3 */ { kind: 'assign', file, line: 36, column: 32, text: 'services := services + { job.name }', field: 'services' },
+  /* 4 */ { kind: 'if', file, line: 37, column: 8, text: 'job.interval == 0' },
 ]
 
 const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
@@ -139,13 +141,13 @@ const rules: Rules<TwoAgentsConfig, TwoAgentsState> = {
 
 /**
  * A resource counts as running from the call of its start to the end of its stop, and outlives the daemon.
- * (spec/cluster/models/unowned.mu:27)
+ * (spec/cluster/models/unowned.mu:29)
  */
 export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, emits: Ended, messages: never }> = {
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: 'ce1e63fd743e6690c062e28d769a8d0ee6c4574d24511c290f2e43edfc4bcf6d',
+  hash: '2ed5f1126bbd8102b77d3a0baffcf3e10150a71e4cf8b3e860ca99e3c9342fdf',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -4,10 +4,12 @@ import type { NodeId } from '../../../src/core/machine.ts'
 import { get, given, without } from '../../../src/core/ops.ts'
 import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedSet, setOf } from '../../../src/core/value.ts'
+import { runs } from '../../cluster/history-entries.ts'
 import type { Cluster } from '../../cluster/messages.ts'
 import { migratable } from '../../cluster/migration.ts'
-import { type Own, runs } from '../../cluster/outcomes.ts'
+import type { Own } from '../../cluster/outcomes.ts'
 import type { Cib, Outcome } from '../../policy/cib.ts'
+import { taskStop } from '../../policy/ocf.ts'
 
 /**
  * Whole nodes with resources. Recorded runs are checked against these models, which have too many states to explore.
@@ -19,7 +21,7 @@ const { itemAt } = partialOps(file)
 /**
  * The resources that a node's own history shows as running, and that may run only once. The source of a live migration is stopped
  * after the target has taken over, so only `RecordedActivity` checks a resource that can migrate.
- * (spec/cluster/models/whole-nodes.mu:18)
+ * (spec/cluster/models/whole-nodes.mu:19)
  */
 export function alone(own: Own, cib: Cib): SortedSet<string> {
   return without(
@@ -33,13 +35,13 @@ export function alone(own: Own, cib: Cib): SortedSet<string> {
 /**
  * A pending or failed stop shows nothing: it may be a precaution after a failed probe or an injected failure, on a node where the
  * resource never ran. `RecordedActivity` remembers a resource that did run until its stop succeeds.
- * (spec/cluster/models/whole-nodes.mu:22)
+ * (spec/cluster/models/whole-nodes.mu:23)
  */
 export function isShownRunning(entries: List<Outcome>): boolean {
-  return runs(new List<Outcome>(entries.items.filter(o => o.task !== 'stop')))
+  return runs(new List<Outcome>(entries.items.filter(o => o.task !== taskStop)))
 }
 
-/** spec/cluster/models/whole-nodes.mu:23 */
+/** spec/cluster/models/whole-nodes.mu:24 */
 export function isSingle(name2: string, cib: Cib): boolean {
   return cib.resources.items.some(
     r => r.name === name2 &&
@@ -49,19 +51,19 @@ export function isSingle(name2: string, cib: Cib): boolean {
         it =>
           it === null
             ? true
-            : itemAt(cib.resources, it, '29:20').sort === 'Group' && itemAt(cib.resources, it, '29:58').parent === null,
+            : itemAt(cib.resources, it, '30:20').sort === 'Group' && itemAt(cib.resources, it, '30:58').parent === null,
       )
   )
 }
 
 /**
  * Whether a member regards this node as cleanly down: it was fenced, or has shut down.
- * (spec/cluster/models/whole-nodes.mu:33)
+ * (spec/cluster/models/whole-nodes.mu:34)
  */
 export function isGone(cluster: Cluster, node: NodeId): boolean {
   const h = get(cluster.hosts, node)
   if (h === null) return false
-  const p = itemAt(cluster.cib.nodes, h, '35:20').peer
+  const p = itemAt(cluster.cib.nodes, h, '36:20').peer
   if (p === null) return false
   return p.online <= 0 && p.expected === 'down'
 }

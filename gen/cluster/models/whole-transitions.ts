@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: 'b6e9eb704fbaf781d126d40e5202b54d09fa1ecd3a95d65b3214aed6541b5a1d',
+  hash: '3b4eff86992cc1059a183e88b2ac8207f2e6ed219cc0099807a93515af22784c',
   config: settings.fields,
   phases: [],
   state: rules.state,

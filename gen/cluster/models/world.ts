@@ -72,6 +72,21 @@ import {
   StoredShape,
 } from '../../cluster/replication.ts'
 import type { Revision } from '../../cluster/revisions.ts'
+import {
+  exitError,
+  exitNotConfigured,
+  exitNotRunning,
+  exitOk,
+  exitPromoted,
+  statusCancelled,
+  statusDone,
+  taskDemote,
+  taskMonitor,
+  taskPromote,
+  taskReloadAgent,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import { emptyContext, merged, textValue } from '../../policy/values.ts'
 import { type QuorumChanged, QuorumChangedShape } from '../../votequorum/messages.ts'
 
@@ -86,26 +101,26 @@ const { int, itemAt } = partialOps(file)
 /**
  * Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
  * dies, or is stopped by hand. `Recover`: it then runs again by itself, or is started by hand. `Fail`: the next operation fails. `Break`:
- * the operation in flight fails now. (spec/cluster/models/world.mu:25)
+ * the operation in flight fails now. (spec/cluster/models/world.mu:27)
  */
 export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
 
-/** spec/cluster/models/world.mu:26 */
+/** spec/cluster/models/world.mu:28 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** spec/cluster/models/world.mu:27 */
+/** spec/cluster/models/world.mu:29 */
 export type Recover = Rec & { readonly kind: 'Recover' }
 
-/** spec/cluster/models/world.mu:28 */
+/** spec/cluster/models/world.mu:30 */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/cluster/models/world.mu:29 */
+/** spec/cluster/models/world.mu:31 */
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
  * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
  * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off. `FenceFirst` fences node 1.
- * (spec/cluster/models/world.mu:33)
+ * (spec/cluster/models/world.mu:35)
  */
 export type Wish =
   | 'Replace'
@@ -124,10 +139,10 @@ export type Wish =
   | 'Revoke'
   | 'FenceFirst'
 
-/** spec/cluster/models/world.mu:49 */
+/** spec/cluster/models/world.mu:51 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:266) */
+/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:276) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
@@ -223,14 +238,14 @@ export const probe: Job = Job$({
   class: 'ocf',
   provider: 'muster',
   type: 'Trial',
-  task: 'monitor',
+  task: taskMonitor,
   interval: 0,
   timeout: 20000,
-  expected: 7,
+  expected: exitNotRunning,
   notifies: null,
 })
 
-/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:261) */
+/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:271) */
 export function labelIn(given2: Cluster): string {
   return first(
     new List<string>(
@@ -281,20 +296,20 @@ function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:57 */
+/** spec/cluster/models/world.mu:59 */
 function onStart(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
 }
 
-/** spec/cluster/models/world.mu:58 */
+/** spec/cluster/models/world.mu:60 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
   state.previous = x.wrote(0, state.latest)
   state.latest = x.wrote(1, stored)
 }
 
-/** spec/cluster/models/world.mu:62 */
+/** spec/cluster/models/world.mu:64 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
   state.latest = x.wrote(2, blank ? null : state.previous)
@@ -309,9 +324,9 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 59, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 60, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 63, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 61, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 1 */ { kind: 'assign', file, line: 62, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 2 */ { kind: 'assign', file, line: 65, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
@@ -324,7 +339,7 @@ const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:52) */
+/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:54) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   hears: SaveCib | LoseDisk,
   emits: CibLoaded | QuorumsIntersect | Kill,
@@ -333,7 +348,7 @@ export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '77913a9725fdb251c9437578cadc459d8a3f2d9ba793ff96c707b5633d0b4c2e',
+  hash: '47bd0ce232cb6e592d5ce1998e3b3b278bc489d138629cac7827fd76a492c9fa',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
@@ -454,89 +469,97 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:129 */
+/** spec/cluster/models/world.mu:131 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
-  if (!x.asked(13, boots !== state.boot)) return x.refuse(13) // only the daemon has restarted
-  state.boot = x.wrote(14, boots)
-  state.active = x.wrote(15, false)
-  state.promoted = x.wrote(16, false)
-  state.address = x.wrote(17, false)
-  state.definition = x.wrote(18, '')
-  state.hasFailed = x.wrote(19, false)
-  if (!x.asked(20, boots === 0 && has(config.primaries, self))) return x.refuse(20) // nothing runs after a boot
-  act(x, 'start')
-  act(x, 'promote')
+  if (!x.asked(17, boots !== state.boot)) return x.refuse(17) // only the daemon has restarted
+  state.boot = x.wrote(18, boots)
+  state.active = x.wrote(19, false)
+  state.promoted = x.wrote(20, false)
+  state.address = x.wrote(21, false)
+  state.definition = x.wrote(22, '')
+  state.hasFailed = x.wrote(23, false)
+  if (!x.asked(24, boots === 0 && has(config.primaries, self))) return x.refuse(24) // nothing runs after a boot
+  act(x, taskStart)
+  act(x, taskPromote)
 }
 
-/** spec/cluster/models/world.mu:141 */
+/** spec/cluster/models/world.mu:143 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
-  if (x.asked(21, state.active)) {
+  if (x.asked(25, state.active)) {
     x.emit(Inherited$({ kind: 'Inherited', probes: mapOf<Job, boolean>([[probe, false]]), sameBoot: false }))
   }
 }
 
-/** spec/cluster/models/world.mu:144 */
+/** spec/cluster/models/world.mu:146 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
-  state.planned = x.wrote(22, labelIn(cluster))
+  state.planned = x.wrote(26, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:145 */
+/** spec/cluster/models/world.mu:147 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { config, state } = x
-  if (x.asked(23, job.name === 'address')) {
+  if (x.asked(27, job.name === 'address')) {
     runAddress(x, job)
     return
   }
-  if (x.asked(24, job.name !== 'web' && job.task !== 'start')) {
-    x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code: job.expected, at: 0, reason: '' }) }))
+  if (x.asked(28, job.name !== 'web' && job.task !== taskStart)) {
+    x.emit(Ended$({
+      kind: 'Ended',
+      job,
+      ending: Ending$({ status: statusDone, code: job.expected, at: 0, reason: '' }),
+    }))
   }
-  if (!x.asked(25, job.name === 'web')) return x.refuse(25) // it is stuck
+  if (!x.asked(29, job.name === 'web')) return x.refuse(29) // it is stuck
   const other = state.doing
   if (other === null) {
     x.ignore('it is idle')
   } else {
-    if (x.asked(26, other.interval > 0 && among<string>(job.task, 'stop', 'demote') && config.prompt)) {
+    if (x.asked(30, other.interval > 0 && among<string>(job.task, taskStop, taskDemote) && config.prompt)) {
       finish(x)
-    } else if (x.asked(27, other.interval > 0 && job.task === 'stop')) {
-      x.emit(Ended$({ kind: 'Ended', job: other, ending: Ending$({ status: 1, code: 1, at: 0, reason: '' }) }))
+    } else if (x.asked(31, other.interval > 0 && job.task === taskStop)) {
+      x.emit(Ended$({
+        kind: 'Ended',
+        job: other,
+        ending: Ending$({ status: statusCancelled, code: exitError, at: 0, reason: '' }),
+      }))
     } else {
       x.emit(Twice$({ kind: 'Twice' }))
     }
   }
-  state.doing = x.wrote(28, job)
-  if (x.asked(29, among<string>(job.task, 'start', 'reload-agent'))) {
-    state.definition = x.wrote(30, state.planned)
+  state.doing = x.wrote(32, job)
+  if (x.asked(33, among<string>(job.task, taskStart, taskReloadAgent))) {
+    state.definition = x.wrote(34, state.planned)
   }
-  if (x.asked(31, job.task !== 'monitor')) {
-    state.died = x.wrote(32, false)
-    state.unconfirmed = x.wrote(33, 0)
+  if (x.asked(35, job.task !== taskMonitor)) {
+    state.died = x.wrote(36, false)
+    state.unconfirmed = x.wrote(37, 0)
   }
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:190 */
+/** spec/cluster/models/world.mu:196 */
 function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
-  state.configured = x.wrote(34, labelIn(cluster))
+  state.configured = x.wrote(38, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:191 */
+/** spec/cluster/models/world.mu:197 */
 function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
   const { state } = x
-  state.configured = x.wrote(35, labelIn(cluster))
+  state.configured = x.wrote(39, labelIn(cluster))
 }
 
-/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:193) */
+/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:199) */
 function onEnquire(x: TrialsWork, { defined }: Enquire): void {
   const { state } = x
-  state.configured = x.wrote(36, size(defined) === 0 ? '' : 'a')
-  state.planned = x.wrote(37, state.configured)
+  state.configured = x.wrote(40, size(defined) === 0 ? '' : 'a')
+  state.planned = x.wrote(41, state.configured)
 }
 
-/** spec/cluster/models/world.mu:199 */
+/** spec/cluster/models/world.mu:205 */
 function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   const { config } = x
   x.emit(ParametersCompared$({
@@ -546,50 +569,50 @@ function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:205 */
+/** spec/cluster/models/world.mu:211 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:206 */
+/** spec/cluster/models/world.mu:212 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(38, state.doing !== null)) return x.refuse(38) // it does nothing
-  state.fails = x.wrote(39, true)
+  if (!x.asked(42, state.doing !== null)) return x.refuse(42) // it does nothing
+  state.fails = x.wrote(43, true)
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:243 */
+/** spec/cluster/models/world.mu:253 */
 function onFail(x: TrialsWork): void {
   const { state } = x
-  state.fails = x.wrote(40, true)
+  state.fails = x.wrote(44, true)
 }
 
-/** spec/cluster/models/world.mu:244 */
+/** spec/cluster/models/world.mu:254 */
 function onDie(x: TrialsWork): void {
   const { state } = x
-  if (!x.asked(41, state.active)) return x.refuse(41) // it does not run
-  act(x, 'stop')
-  state.died = x.wrote(42, true)
-  state.unconfirmed = x.wrote(43, 0)
+  if (!x.asked(45, state.active)) return x.refuse(45) // it does not run
+  act(x, taskStop)
+  state.died = x.wrote(46, true)
+  state.unconfirmed = x.wrote(47, 0)
   reportCondition(x, false)
 }
 
-/** spec/cluster/models/world.mu:251 */
+/** spec/cluster/models/world.mu:261 */
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
-  if (!x.asked(44, state.died)) return x.refuse(44) // it has not died, or the cluster has recovered it
-  state.died = x.wrote(45, false)
-  state.active = x.wrote(46, true)
-  state.unconfirmed = x.wrote(47, 2)
+  if (!x.asked(48, state.died)) return x.refuse(48) // it has not died, or the cluster has recovered it
+  state.died = x.wrote(49, false)
+  state.active = x.wrote(50, true)
+  state.unconfirmed = x.wrote(51, 2)
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:172 */
+/** spec/cluster/models/world.mu:174 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
-  if (x.asked(0, among<string>(job.task, 'start', 'stop'))) {
-    state.address = x.wrote(1, job.task === 'start')
+  if (x.asked(0, among<string>(job.task, taskStart, taskStop))) {
+    state.address = x.wrote(1, job.task === taskStart)
     const condition = Condition$({ role: state.address ? 'Running' : 'Inactive', hasFailed: false, definition: '' })
     x.emit(ConditionChanged$({
       kind: 'ConditionChanged',
@@ -601,11 +624,16 @@ function runAddress(x: TrialsWork, job: Job): void {
   x.emit(Ended$({
     kind: 'Ended',
     job,
-    ending: Ending$({ status: 0, code: state.address || job.task !== 'monitor' ? 0 : 7, at: 0, reason: '' }),
+    ending: Ending$({
+      status: statusDone,
+      code: state.address || job.task !== taskMonitor ? exitOk : exitNotRunning,
+      at: 0,
+      reason: '',
+    }),
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:184) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:190) */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -619,7 +647,7 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:211 */
+/** spec/cluster/models/world.mu:217 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
@@ -627,8 +655,8 @@ function finish(x: TrialsWork): void {
   if (job !== null) {
     state.doing = x.wrote(4, null)
     state.foundDead = x.wrote(5, state.foundDead || config.prompt && !state.active && job.interval > 0)
-    const refuses = config.misconfigured && state.definition === '' && job.task === 'start'
-    const failing = refuses || state.fails && job.task !== 'monitor' || has(config.broken, job.task)
+    const refuses = config.misconfigured && state.definition === '' && job.task === taskStart
+    const failing = refuses || state.fails && job.task !== taskMonitor || has(config.broken, job.task)
     if (x.asked(6, failing)) {
       state.fails = x.wrote(7, false)
       reportCondition(x, false)
@@ -636,37 +664,60 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(8, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '224:22'))
+      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '230:22'))
       if (x.asked(10, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
     }
-    const found: number = state.promoted ? 8 : state.active ? 0 : 7
-    const code: number = refuses ? 6 : failing ? 1 : job.task === 'monitor' ? found : 0
-    x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: config.endTime, reason: '' }) }))
+    const found: number = state.promoted ? exitPromoted : state.active ? exitOk : exitNotRunning
+    const code: number = refuses ? exitNotConfigured : failing ? exitError : job.task === taskMonitor ? found : exitOk
+    x.emit(Ended$({
+      kind: 'Ended',
+      job,
+      ending: Ending$({ status: statusDone, code, at: config.endTime, reason: '' }),
+    }))
   } else {}
 }
 
-/** spec/cluster/models/world.mu:231 */
+/** spec/cluster/models/world.mu:241 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
-  if (task === 'start') {
-    x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
-  } else if (task === 'promote') {
-    x.emit(Activated$({ kind: 'Activated', role: primary, most: 1 }))
-  } else if (task === 'demote') {
-    x.emit(Deactivated$({ kind: 'Deactivated', role: primary }))
-  } else if (task === 'stop') {
-    x.emit(Deactivated$({ kind: 'Deactivated', role: web }))
-  } else {
-    return
+  matched: {
+    {
+      if (x.asked(11, task === taskStart)) {
+        x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
+        break matched
+      }
+    }
+    {
+      if (x.asked(12, task === taskPromote)) {
+        x.emit(Activated$({ kind: 'Activated', role: primary, most: 1 }))
+        break matched
+      }
+    }
+    {
+      if (x.asked(13, task === taskDemote)) {
+        x.emit(Deactivated$({ kind: 'Deactivated', role: primary }))
+        break matched
+      }
+    }
+    {
+      if (x.asked(14, task === taskStop)) {
+        x.emit(Deactivated$({ kind: 'Deactivated', role: web }))
+        break matched
+      }
+    }
+    {
+      return
+      break matched
+    }
   }
-  state.active = x.wrote(11, task !== 'stop')
-  state.promoted = x.wrote(12, task === 'promote')
+  state.active = x.wrote(15, task !== taskStop)
+  state.promoted = x.wrote(16, task === taskPromote)
   reportCondition(x, true)
 }
 
-/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:198) */
+/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:204) */
 function outdated({ state }: TrialsReading): boolean {
   return state.definition !== state.configured
 }
@@ -694,54 +745,58 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 173, column: 8, text: 'job.task in { "start", "stop" }' },
-  /* 1 */ { kind: 'assign', file, line: 174, column: 7, text: 'address := job.task == "start"', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 185, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 212, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 213, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'assign', file, line: 214, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
-  /* 6 */ { kind: 'if', file, line: 217, column: 8, text: 'failing' },
-  /* 7 */ { kind: 'assign', file, line: 218, column: 7, text: 'fails := false', field: 'fails' },
-  /* 8 */ { kind: 'if', file, line: 223, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 9 */ { kind: 'assign', file, line: 224, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 10 */ { kind: 'if', file, line: 225, column: 10, text: 'unconfirmed == 0' },
-  /* 11 */ { kind: 'assign', file, line: 239, column: 5, text: 'active := task != "stop"', field: 'active' },
-  /* 12 */ { kind: 'assign', file, line: 240, column: 5, text: 'promoted := task == "promote"', field: 'promoted' },
-  /* 13 */ { kind: 'when', file, line: 130, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 14 */ { kind: 'assign', file, line: 131, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 15 */ { kind: 'assign', file, line: 132, column: 5, text: 'active := false', field: 'active' },
-  /* 16 */ { kind: 'assign', file, line: 133, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 17 */ { kind: 'assign', file, line: 134, column: 5, text: 'address := false', field: 'address' },
-  /* 18 */ { kind: 'assign', file, line: 135, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 19 */ { kind: 'assign', file, line: 136, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 20 */ { kind: 'when', file, line: 137, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 21 */ { kind: 'if', file, line: 142, column: 8, text: 'active' },
-  /* 22 */ { kind: 'assign', file, line: 144, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 23 */ { kind: 'if', file, line: 146, column: 8, text: 'job.name == "address"' },
-  /* 24 */ { kind: 'if', file, line: 150, column: 8, text: 'job.name != "web" and job.task != "start"' },
-  /* 25 */ { kind: 'when', file, line: 153, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 26 */ { kind: 'if', file, line: 156, column: 25, text: 'other.interval > 0 and job.task in { "stop", "demote" } and config.prompt' },
-  /* 27 */ { kind: 'if', file, line: 158, column: 17, text: 'other.interval > 0 and job.task == "stop"' },
-  /* 28 */ { kind: 'assign', file, line: 164, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 29 */ { kind: 'if', file, line: 165, column: 8, text: 'job.task in { "start", "reload-agent" }' },
-  /* 30 */ { kind: 'assign', file, line: 165, column: 50, text: 'definition := planned', field: 'definition' },
-  /* 31 */ { kind: 'if', file, line: 166, column: 8, text: 'job.task != "monitor"' },
-  /* 32 */ { kind: 'assign', file, line: 167, column: 7, text: 'died := false', field: 'died' },
-  /* 33 */ { kind: 'assign', file, line: 168, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 34 */ { kind: 'assign', file, line: 190, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 35 */ { kind: 'assign', file, line: 191, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 36 */ { kind: 'assign', file, line: 194, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
-  /* 37 */ { kind: 'assign', file, line: 195, column: 5, text: 'planned := configured', field: 'planned' },
-  /* 38 */ { kind: 'when', file, line: 207, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 39 */ { kind: 'assign', file, line: 208, column: 5, text: 'fails := true', field: 'fails' },
-  /* 40 */ { kind: 'assign', file, line: 243, column: 13, text: 'fails := true', field: 'fails' },
-  /* 41 */ { kind: 'when', file, line: 245, column: 10, text: 'active', reason: 'it does not run' },
-  /* 42 */ { kind: 'assign', file, line: 247, column: 5, text: 'died := true', field: 'died' },
-  /* 43 */ { kind: 'assign', file, line: 248, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 44 */ { kind: 'when', file, line: 252, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 45 */ { kind: 'assign', file, line: 253, column: 5, text: 'died := false', field: 'died' },
-  /* 46 */ { kind: 'assign', file, line: 254, column: 5, text: 'active := true', field: 'active' },
-  /* 47 */ { kind: 'assign', file, line: 255, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 175, column: 8, text: 'job.task in { taskStart, taskStop }' },
+  /* 1 */ { kind: 'assign', file, line: 176, column: 7, text: 'address := job.task == taskStart', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 191, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 218, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 219, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'assign', file, line: 220, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
+  /* 6 */ { kind: 'if', file, line: 223, column: 8, text: 'failing' },
+  /* 7 */ { kind: 'assign', file, line: 224, column: 7, text: 'fails := false', field: 'fails' },
+  /* 8 */ { kind: 'if', file, line: 229, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 9 */ { kind: 'assign', file, line: 230, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 10 */ { kind: 'if', file, line: 231, column: 10, text: 'unconfirmed == 0' },
+  /* 11 */ { kind: 'where', file, line: 243, column: 15, text: 't == taskStart' },
+  /* 12 */ { kind: 'where', file, line: 244, column: 15, text: 't == taskPromote' },
+  /* 13 */ { kind: 'where', file, line: 245, column: 15, text: 't == taskDemote' },
+  /* 14 */ { kind: 'where', file, line: 246, column: 15, text: 't == taskStop' },
+  /* 15 */ { kind: 'assign', file, line: 249, column: 5, text: 'active := task != taskStop', field: 'active' },
+  /* 16 */ { kind: 'assign', file, line: 250, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
+  /* 17 */ { kind: 'when', file, line: 132, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 18 */ { kind: 'assign', file, line: 133, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 19 */ { kind: 'assign', file, line: 134, column: 5, text: 'active := false', field: 'active' },
+  /* 20 */ { kind: 'assign', file, line: 135, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 21 */ { kind: 'assign', file, line: 136, column: 5, text: 'address := false', field: 'address' },
+  /* 22 */ { kind: 'assign', file, line: 137, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 23 */ { kind: 'assign', file, line: 138, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 24 */ { kind: 'when', file, line: 139, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 25 */ { kind: 'if', file, line: 144, column: 8, text: 'active' },
+  /* 26 */ { kind: 'assign', file, line: 146, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 27 */ { kind: 'if', file, line: 148, column: 8, text: 'job.name == "address"' },
+  /* 28 */ { kind: 'if', file, line: 152, column: 8, text: 'job.name != "web" and job.task != taskStart' },
+  /* 29 */ { kind: 'when', file, line: 155, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 30 */ { kind: 'if', file, line: 158, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
+  /* 31 */ { kind: 'if', file, line: 160, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
+  /* 32 */ { kind: 'assign', file, line: 166, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 33 */ { kind: 'if', file, line: 167, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
+  /* 34 */ { kind: 'assign', file, line: 167, column: 53, text: 'definition := planned', field: 'definition' },
+  /* 35 */ { kind: 'if', file, line: 168, column: 8, text: 'job.task != taskMonitor' },
+  /* 36 */ { kind: 'assign', file, line: 169, column: 7, text: 'died := false', field: 'died' },
+  /* 37 */ { kind: 'assign', file, line: 170, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 38 */ { kind: 'assign', file, line: 196, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 39 */ { kind: 'assign', file, line: 197, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 40 */ { kind: 'assign', file, line: 200, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 41 */ { kind: 'assign', file, line: 201, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 42 */ { kind: 'when', file, line: 213, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 43 */ { kind: 'assign', file, line: 214, column: 5, text: 'fails := true', field: 'fails' },
+  /* 44 */ { kind: 'assign', file, line: 253, column: 13, text: 'fails := true', field: 'fails' },
+  /* 45 */ { kind: 'when', file, line: 255, column: 10, text: 'active', reason: 'it does not run' },
+  /* 46 */ { kind: 'assign', file, line: 257, column: 5, text: 'died := true', field: 'died' },
+  /* 47 */ { kind: 'assign', file, line: 258, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 48 */ { kind: 'when', file, line: 262, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 49 */ { kind: 'assign', file, line: 263, column: 5, text: 'died := false', field: 'died' },
+  /* 50 */ { kind: 'assign', file, line: 264, column: 5, text: 'active := true', field: 'active' },
+  /* 51 */ { kind: 'assign', file, line: 265, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -767,7 +822,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 
 /**
  * Simulates the agent of `web`, whose operations take time, and that of `address`, whose operations end at once. The start of any other
- * resource never ends. (spec/cluster/models/world.mu:87)
+ * resource never ends. (spec/cluster/models/world.mu:89)
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
   hears: Booted | Planned | Run | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
@@ -777,7 +832,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: 'e4ed3482e151e740f88fbeb3a0edc1931bfc2ecffe7359ad6b1a69e597282fe9',
+  hash: '29ed4c6385f78240fbb7872828fc0ceb0d8947fbd036d1011622a5adfdf65b76',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -854,7 +909,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:279 */
+/** spec/cluster/models/world.mu:289 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -934,18 +989,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:308 */
+/** spec/cluster/models/world.mu:318 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '309:66'), '309:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '319:66'), '319:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:305 */
+/** spec/cluster/models/world.mu:315 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -955,9 +1010,9 @@ function replace(x: ConsoleWork, given2: Cluster): void {
   }))
 }
 
-/** Each change of parameters has its own label. (spec/cluster/models/world.mu:304) */
+/** Each change of parameters has its own label. (spec/cluster/models/world.mu:314) */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '304:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '314:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -971,9 +1026,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 280, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 309, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 309, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 290, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 319, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 319, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -988,13 +1043,13 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 
 /**
  * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:269)
+ * (spec/cluster/models/world.mu:279)
  */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: 'f61312171796736caf5213d1012c2c5921b2ac85648bd9308c45088452084b3a',
+  hash: '48267da3fa64886734e2b0a36604b750823a2c05b5b2e60ce0208b92b64514ca',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1048,7 +1103,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:320 */
+/** spec/cluster/models/world.mu:330 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1057,13 +1112,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:323 */
+/** spec/cluster/models/world.mu:333 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
-  x.assert(1, 'withQuorum', job.task !== 'start' || has(state.quorate, node))
+  x.assert(1, 'withQuorum', job.task !== taskStart || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:324 */
+/** spec/cluster/models/world.mu:334 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1075,9 +1130,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 321, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 323, column: 49, text: 'job.task != "start" or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 324, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 331, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 333, column: 49, text: 'job.task != taskStart or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 334, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1089,12 +1144,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:316 */
+/** spec/cluster/models/world.mu:326 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '6e5688638054a08ce10539572f4ecfac1fc10b12570c1dcdc1f7267660121843',
+  hash: '7306fc096a870d11f15493238f8bb054bb2dc763042e016f749484e2f63536f1',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

@@ -34,6 +34,7 @@ import {
 } from '../../cluster/steps.ts'
 import { gateProtocol } from '../../cluster/versions.ts'
 import type { Cib, NodeEntry } from '../../policy/cib.ts'
+import { taskDemote, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { type Work_, promoted, topOf } from '../../policy/state.ts'
 
 /**
@@ -54,34 +55,34 @@ const ReplanAfterPause$ = maker<Replan>('kind', 'seconds', 'reason')
 /** The pause in seconds, by the number of failed promotions. The last one holds for all higher numbers. */
 export const promotionPauses: List<number> = List.of<number>(0, 0, 1, 2, 4, 8, 16, 32, 60)
 
-/** spec/cluster/planner/promotions.mu:26 */
+/** spec/cluster/planner/promotions.mu:27 */
 export function pauseAfter(failures: number): number {
-  return itemAt(promotionPauses, Math.min(failures, size(promotionPauses) - 1), '26:37')
+  return itemAt(promotionPauses, Math.min(failures, size(promotionPauses) - 1), '27:37')
 }
 
-/** spec/cluster/planner/promotions.mu:27 */
+/** spec/cluster/planner/promotions.mu:28 */
 export function pauseOn(node: NodeEntry, name2: string): number {
   return pauseAfter(failuresOn(node, name2))
 }
 
-/** spec/cluster/planner/promotions.mu:28 */
+/** spec/cluster/planner/promotions.mu:29 */
 export function failuresOn(node: NodeEntry, name2: string): number {
-  return sum(node.failures.items.filter(f => f.name === name2 && f.task === 'promote').map(f => f.count), '29:3')
+  return sum(node.failures.items.filter(f => f.name === name2 && f.task === taskPromote).map(f => f.count), '30:3')
 }
 
 /**
  * The fail count of the promotions of the instance that an action starts.
- * (spec/cluster/planner/promotions.mu:32)
+ * (spec/cluster/planner/promotions.mu:33)
  */
 export function failedPromotions(command: Deed, cib: Cib): number {
   if (command.kind === 'Runs') {
     const { host: h, job } = command
-    if (job.task === 'start') {
+    if (job.task === taskStart) {
       return sum(
-        itemAt(cib.nodes, h, '34:27').failures.items.filter(f => isOf(f, alter(job, { task: 'promote' }))).map(
+        itemAt(cib.nodes, h, '35:27').failures.items.filter(f => isOf(f, alter(job, { task: taskPromote }))).map(
           f => f.count
         ),
-        '34:5',
+        '35:5',
       )
     }
   }
@@ -92,7 +93,7 @@ export function failedPromotions(command: Deed, cib: Cib): number {
 
 /**
  * Bans the promoted role from the nodes that pause. That must not demote an instance, as it would with `on-fail=ignore`.
- * (spec/cluster/planner/promotions.mu:39)
+ * (spec/cluster/planner/promotions.mu:40)
  */
 export function withPromotionsPaused(
   cib: Cib,
@@ -101,9 +102,9 @@ export function withPromotionsPaused(
 ): Cib {
   let cib2: Cib = cib
   for (const e of (size(paused) === 0 ? List.of<number>() : indices(cib2.resources)).items) {
-    const name2 = itemAt(cib2.resources, e, '41:16').name
+    const name2 = itemAt(cib2.resources, e, '42:16').name
     for (const h of keepKeys(hosts, get(paused, name2) ?? emptySet<NodeId>()).values) {
-      if (isPausing(itemAt(cib2.nodes, h, '43:20'), name2)) {
+      if (isPausing(itemAt(cib2.nodes, h, '44:20'), name2)) {
         cib2 = addBan(cib2, outermost(cib2, e), promoted, h, 'pause-after-failed-promotions')
       }
     }
@@ -111,7 +112,7 @@ export function withPromotionsPaused(
   return cib2
 }
 
-/** spec/cluster/planner/promotions.mu:50 */
+/** spec/cluster/planner/promotions.mu:51 */
 export function isPausing(node: NodeEntry, name2: string): boolean {
   return pauseOn(node, name2) > 0 &&
     !nodeHistoryOf(node).histories.items.some(
@@ -121,19 +122,19 @@ export function isPausing(node: NodeEntry, name2: string): boolean {
 
 /**
  * Whether a step recovers an instance, or starts one after a failed promotion, and its clone will have too few promoted instances.
- * (spec/cluster/planner/promotions.mu:55)
+ * (spec/cluster/planner/promotions.mu:56)
  */
 export function leavesRoleVacant(step: Step, work: Work_): boolean {
-  const r = itemAt(work.actions, step.action, '56:11').resource ?? 0
-  const instance = itemAt(work.resources, r, '57:18')
+  const r = itemAt(work.actions, step.action, '57:11').resource ?? 0
+  const instance = itemAt(work.resources, r, '58:18')
   return (instance.failed ||
     size(instance.active) === 0 && work.cib.nodes.items.some(node => failuresOn(node, instance.name) > 0)) &&
     instance.place !== null &&
-    itemAt(work.resources, topOf(work, r), '61:11').promotable &&
+    itemAt(work.resources, topOf(work, r), '62:11').promotable &&
     !isFullyPromoted(work, instance.name)
 }
 
-/** The plan that follows these steps, if it may promote an instance. (spec/cluster/planner/promotions.mu:66) */
+/** The plan that follows these steps, if it may promote an instance. (spec/cluster/planner/promotions.mu:67) */
 export function promotionRetry(
   steps: SortedMap<number, Step>,
   cluster: Cluster,
@@ -153,8 +154,8 @@ export function promotionRetry(
     matched: {
       if (it.kind === 'Runs') {
         const { host: h, job } = it
-        if (among<string>(job.task, 'demote', 'stop', 'start') && leavesRoleVacant(s2, work)) {
-          pauses = union(pauses, setOf<number>([pauseOn(itemAt(cib.nodes, h, '83:36'), job.name)]))
+        if (among<string>(job.task, taskDemote, taskStop, taskStart) && leavesRoleVacant(s2, work)) {
+          pauses = union(pauses, setOf<number>([pauseOn(itemAt(cib.nodes, h, '86:36'), job.name)]))
           break matched
         }
       }
@@ -169,7 +170,7 @@ export function promotionRetry(
         pauses,
         without(
           setOf<number>(
-            keepKeys(cluster.hosts, nodes).values.map(h2 => pauseOn(itemAt(cib.nodes, h2, '88:37'), name2)),
+            keepKeys(cluster.hosts, nodes).values.map(h2 => pauseOn(itemAt(cib.nodes, h2, '91:37'), name2)),
           ),
           setOf<number>([0]),
         ),
@@ -192,5 +193,5 @@ export function promotionRetry(
       ReplanAfterPause$({ kind: 'ReplanAfterPause', seconds: pause, reason: 'a promotion keeps failing' }),
     )
   }
-  return unmatched('91:10')
+  return unmatched('94:10')
 }

@@ -3,6 +3,7 @@
 import { append } from '../../../src/core/ops.ts'
 import type { EnumShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, maker, same } from '../../../src/core/value.ts'
+import { isMonitorEntry } from '../../cluster/history-entries.ts'
 import { stopsOn } from '../../cluster/migration.ts'
 import {
   type Ending,
@@ -10,7 +11,6 @@ import {
   type Own,
   failed,
   historyOf,
-  isMonitorEntry,
   isProbe,
   outcomesOf,
   withFailuresCleared,
@@ -18,13 +18,14 @@ import {
 } from '../../cluster/outcomes.ts'
 import { type Deed, type Step, taskOf } from '../../cluster/steps.ts'
 import { gateProtocol } from '../../cluster/versions.ts'
+import { taskDemote, taskMigrateFrom, taskNotify } from '../../policy/ocf.ts'
 
 /**
  * When to plan again. `cluster/planner` gives the reasons that are known in advance. The functions here give those that arise while the
  * steps run. A change of the membership, the configuration, the tickets or the attributes always causes a new plan.
  */
 
-/** spec/cluster/planner/replanning.mu:10 */
+/** spec/cluster/planner/replanning.mu:11 */
 export type Replan =
   | Rec & { readonly kind: 'ReplanAtOnce'; readonly reason: string }
   | Rec & { readonly kind: 'ReplanAfterActions'; readonly reason: string }
@@ -53,7 +54,7 @@ export const monitorCancelled: Replan = ReplanAfterActions$({
   reason: 'an action has cancelled a monitor that the graph takes for running',
 })
 
-/** For a step that begins. `history` is that of its node until then. (spec/cluster/planner/replanning.mu:19) */
+/** For a step that begins. `history` is that of its node until then. (spec/cluster/planner/replanning.mu:20) */
 export function replansAtStep(command: Deed, history: Own): List<Replan> {
   if (command.kind === 'Forgives') {
     const { name: name2 } = command
@@ -84,7 +85,7 @@ export function replansAtStep(command: Deed, history: Own): List<Replan> {
 
 /**
  * For the result of an operation on `host`. `history` includes the result, and `left` are the unfinished steps.
- * (spec/cluster/planner/replanning.mu:34)
+ * (spec/cluster/planner/replanning.mu:35)
  */
 export function replansAtResult(
   host: number,
@@ -95,7 +96,7 @@ export function replansAtResult(
   left: SortedMap<number, Step>,
   protocol: number,
 ): List<Replan> {
-  if (job.task === 'notify') {
+  if (job.task === taskNotify) {
     return List.of<Replan>()
   }
   const isExpected = planned && !failed(job, ending) && !(isProbe(job) && ending.code !== job.expected)
@@ -105,7 +106,7 @@ export function replansAtResult(
   if (historyOf(history, job).changedSinceStart !== 'Reloadable') {
     return replans
   }
-  if (job.task === 'demote' && !left.values.some(s => stopsOn(s, job, host))) {
+  if (job.task === taskDemote && !left.values.some(s => stopsOn(s, job, host))) {
     const reason: string = 'a demotion has replaced a reload'
     return append(
       replans,
@@ -114,17 +115,17 @@ export function replansAtResult(
         : ReplanAtOnce$({ kind: 'ReplanAtOnce', reason }),
     )
   }
-  return job.task === 'migrate_from'
+  return job.task === taskMigrateFrom
     ? append(replans, ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'a migration has replaced a reload' }))
     : replans
 }
 
 /**
  * For an action that the gate refuses. Without other steps, the next plan would be the same.
- * (spec/cluster/planner/replanning.mu:60)
+ * (spec/cluster/planner/replanning.mu:61)
  */
 export function replansAtRefusal(left: SortedMap<number, Step>): List<Replan> {
-  return left.values.some(s => !same(s.deed, Passes$({ kind: 'Passes' })) && taskOf(s) !== 'notify')
+  return left.values.some(s => !same(s.deed, Passes$({ kind: 'Passes' })) && taskOf(s) !== taskNotify)
     ? List.of<Replan>(
         ReplanAfterPause$({
           kind: 'ReplanAfterPause',

@@ -7,6 +7,7 @@ import { type Instance, emptyHistory, jobFor, outcome, withUnfencedMark } from '
 import { asLost, asOnline } from '../../cluster/peers.ts'
 import { dependencies } from '../../cluster/ticket-loss.ts'
 import type { Cib, History, NodeEntry, Outcome, Promotion, ResourceEntry } from '../../policy/cib.ts'
+import { exitNotRunning, exitOk, statusDone, taskMonitor, taskPromote, taskStart } from '../../policy/ocf.ts'
 import { type Resource, type Work_, promoted } from '../../policy/state.ts'
 import type { Block } from '../../policy/values.ts'
 
@@ -36,7 +37,7 @@ const History$ = maker<History>(
  */
 export const stepsPerMillisecond: number = 2000
 
-/** spec/cluster/planner/workload.mu:14 */
+/** spec/cluster/planner/workload.mu:15 */
 export function withoutRestraints(sets: List<Block>): List<Block> {
   const restraints = setOf<string>(
     ['target-role', 'is-managed', 'maintenance', 'standby', 'maintenance-mode', 'stop-all-resources'],
@@ -50,7 +51,7 @@ export function withoutRestraints(sets: List<Block>): List<Block> {
 
 /**
  * All nodes have joined, all tickets are granted, nothing is disabled, and nothing has been probed.
- * (spec/cluster/planner/workload.mu:20)
+ * (spec/cluster/planner/workload.mu:21)
  */
 export function coldStart(cib: Cib): Cib {
   const scores = new List<Promotion>(
@@ -72,27 +73,27 @@ export function coldStart(cib: Cib): Cib {
   })
 }
 
-/** spec/cluster/planner/workload.mu:38 */
+/** spec/cluster/planner/workload.mu:39 */
 export function isCloned(cib: Cib, parent: number | null): boolean {
-  if (parent !== null) return itemAt(cib.resources, parent, '39:14').sort === 'Clone' ||
-    itemAt(cib.resources, parent, '39:51').parent !== null
+  if (parent !== null) return itemAt(cib.resources, parent, '40:14').sort === 'Clone' ||
+    itemAt(cib.resources, parent, '40:51').parent !== null
   return false
 }
 
 /**
  * Everything runs where the scheduler has put it in `work`, and the node with the most resources is lost.
- * (spec/cluster/planner/workload.mu:44)
+ * (spec/cluster/planner/workload.mu:45)
  */
 export function failover(work: Work_): Cib {
   let cib: Cib = work.cib
   const primitives = new List<Resource>(work.resources.items.filter(r => r.sort === 'Primitive'))
   const absent = mapOf<Instance, History>(
-    primitives.items.map(r2 => [instanceKey(r2), historyAfter(cib, r2, 'monitor', 7)] as const),
+    primitives.items.map(r2 => [instanceKey(r2), historyAfter(cib, r2, taskMonitor, exitNotRunning)] as const),
   )
   for (const h of indices(cib.nodes).items) {
     const here = mapOf<Instance, History>(
       primitives.items.filter(r3 => r3.place === h).map(
-        r3 => [instanceKey(r3), historyAfter(cib, r3, r3.next === promoted ? 'promote' : 'start', 0)] as const
+        r3 => [instanceKey(r3), historyAfter(cib, r3, r3.next === promoted ? taskPromote : taskStart, exitOk)] as const
       ),
     )
     cib = alter(cib, {
@@ -100,32 +101,32 @@ export function failover(work: Work_): Cib {
         cib.nodes,
         h,
         asOnline(
-          itemAt(cib.nodes, h, '55:7'),
+          itemAt(cib.nodes, h, '56:7'),
           withUnfencedMark(
             alter(emptyHistory, {
               histories: new List<History>(pairs(absent).map(([i, probed]) => get(here, i) ?? probed)),
             }),
           ),
         ),
-        '54:5',
+        '55:5',
       ),
     })
   }
-  const h2 = last(new List<number>(sortBy(indices(cib.nodes).items, h3 => [itemAt(work.hosts, h3, '59:45').load])))
+  const h2 = last(new List<number>(sortBy(indices(cib.nodes).items, h3 => [itemAt(work.hosts, h3, '60:45').load])))
   if (h2 !== null) {
-    cib = alter(cib, { nodes: replaceAt(cib.nodes, h2, asLost(itemAt(cib.nodes, h2, '60:28')), '60:5') })
+    cib = alter(cib, { nodes: replaceAt(cib.nodes, h2, asLost(itemAt(cib.nodes, h2, '61:28')), '61:5') })
   } else {}
   return cib
 }
 
-/** spec/cluster/planner/workload.mu:65 */
+/** spec/cluster/planner/workload.mu:66 */
 export function instanceKey(r: Resource): Instance {
   return Instance$({ name: r.name, number: r.unique ? r.number : null })
 }
 
-/** spec/cluster/planner/workload.mu:67 */
+/** spec/cluster/planner/workload.mu:68 */
 export function historyAfter(cib: Cib, r: Resource, task: string, code: number): History {
-  const entry = itemAt(cib.resources, r.entry, '68:15')
+  const entry = itemAt(cib.resources, r.entry, '69:15')
   const blank = History$({
     name: r.name,
     number: instanceKey(r).number,
@@ -136,5 +137,5 @@ export function historyAfter(cib: Cib, r: Resource, task: string, code: number):
     changedSinceStart: null,
     cleanedUp: false,
   })
-  return alter(blank, { outcomes: List.of<Outcome>(outcome(jobFor(blank, task, 0), 0, code, cib.now, false)) })
+  return alter(blank, { outcomes: List.of<Outcome>(outcome(jobFor(blank, task, 0), statusDone, code, cib.now, false)) })
 }

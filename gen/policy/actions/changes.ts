@@ -9,10 +9,19 @@ import type { Cause } from '../../policy/actions/causes.ts'
 import { cancelMonitor, cancellationOf, enabled } from '../../policy/actions/recurring.ts'
 import { requireUnfencing } from '../../policy/actions/unfencing.ts'
 import type { Change, History, Outcome, ResourceEntry } from '../../policy/cib.ts'
+import {
+  effectiveExitCode,
+  showsHealthy,
+  taskMigrateFrom,
+  taskMonitor,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import { type Bond, type End, type Resource, type Work_, allNamed, available } from '../../policy/state.ts'
 import { failureTimeoutOf, unexpiredFailCount } from '../../policy/unpack/failures.ts'
 import { isCancelled, lastStartIndex } from '../../policy/unpack/history.ts'
-import { type Reading_, effectiveExitCode, expiryOf } from '../../policy/unpack/operations.ts'
+import { type Reading_, expiryOf } from '../../policy/unpack/operations.ts'
 
 /**
  * Compares operation history with the current configuration. A changed agent or parameter causes a restart or a reload
@@ -25,13 +34,13 @@ const { int, itemAt, replaceAt } = partialOps(file)
 
 /**
  * How a recorded digest compares with the digest of the current parameters.
- * (spec/policy/actions/changes.mu:15)
+ * (spec/policy/actions/changes.mu:16)
  */
 export type Match = 'Missing' | 'Equal' | 'Other'
 
 /**
  * The comparisons for op-digest (`all`), op-restart-digest (`restart`) and op-secure-digest (`secure`), which omits private
- * parameters. (spec/policy/actions/changes.mu:18)
+ * parameters. (spec/policy/actions/changes.mu:19)
  */
 export type Digests = Rec & { readonly all: Match; readonly restart: Match; readonly open: Match }
 
@@ -63,7 +72,7 @@ const Bond$After$Cancels = setOf<Bond>(['After', 'Cancels'])
 
 /**
  * Classifies a change; `Secret`: only private parameters differ. With `own`, the operation has its own parameters, so it cannot reload.
- * (spec/policy/actions/changes.mu:21)
+ * (spec/policy/actions/changes.mu:22)
  */
 export function changeOf(digests: Digests, own: boolean): Change {
   if (digests.restart !== 'Other' && digests.all === 'Equal') {
@@ -81,19 +90,19 @@ export function changeOf(digests: Digests, own: boolean): Change {
   return own || digests.restart === 'Missing' ? 'Restarting' : 'Reloadable'
 }
 
-/** Checks the history on every node that is available or in maintenance. (spec/policy/actions/changes.mu:30) */
+/** Checks the history on every node that is available or in maintenance. (spec/policy/actions/changes.mu:31) */
 export function handleDefinitionChanges(work: Work_): Work_ {
   let work2: Work_ = work
   for (const h of indices(work2.cib.nodes).items) {
-    const p = itemAt(work2.cib.nodes, h, '32:8').peer
+    const p = itemAt(work2.cib.nodes, h, '33:8').peer
     matched: {
       if (p !== null) {
-        if (itemAt(work2.hosts, h, '32:52').maintenance || available(itemAt(work2.hosts, h, '32:91'))) {
+        if (itemAt(work2.hosts, h, '33:52').maintenance || available(itemAt(work2.hosts, h, '33:91'))) {
           for (const history of p.histories.items) {
             const e = get(work2.entries, history.name) ?? -1
-            const sameAgent = e >= 0 && !hasOtherAgent(itemAt(work2.cib.resources, e, '36:54'), history)
+            const sameAgent = e >= 0 && !hasOtherAgent(itemAt(work2.cib.resources, e, '37:54'), history)
             for (const r of allNamed(work2, history.name).items) {
-              const resource = itemAt(work2.resources, r, '38:26')
+              const resource = itemAt(work2.resources, r, '39:26')
               const idle = sameAgent && resource.entry === e && !resource.removed && !includes(resource.active, h)
               if (!idle && size(history.outcomes) !== 0 && hasHistoryNumber(resource, history.number)) {
                 work2 = checkHistory(work2, r, h, history)
@@ -113,13 +122,13 @@ export function handleDefinitionChanges(work: Work_): Work_ {
 
 /**
  * Whether a primitive is recorded in history under this instance number. A `renamed` instance is recorded under its `alias`.
- * (spec/policy/actions/changes.mu:50)
+ * (spec/policy/actions/changes.mu:51)
  */
 export function hasHistoryNumber(resource: Resource, number2: number | null): boolean {
   return size(resource.members) === 0 && (resource.renamed ? resource.alias : resource.number) === number2
 }
 
-/** spec/policy/actions/changes.mu:53 */
+/** spec/policy/actions/changes.mu:54 */
 export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
   return entry.class !== history.class || entry.provider !== history.provider || entry.type !== history.type
 }
@@ -127,19 +136,19 @@ export function hasOtherAgent(entry: ResourceEntry, history: History): boolean {
 /**
  * Checks one resource's history on a node. The history is deleted for a top-level orphan or a changed agent, and an active
  * resource with a changed agent is restarted. The operations since the last start are then checked one by one.
- * (spec/policy/actions/changes.mu:58)
+ * (spec/policy/actions/changes.mu:59)
  */
 export function checkHistory(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '59:18')
+  const resource = itemAt(work2.resources, r, '60:18')
   if (resource.removed) {
     work2 = resource.parent === null ? scheduleHistoryDeletion(work2, r, h) : work2
     return work2
   }
-  const agentChanged = hasOtherAgent(itemAt(work2.cib.resources, resource.entry, '64:36'), history)
+  const agentChanged = hasOtherAgent(itemAt(work2.cib.resources, resource.entry, '65:36'), history)
   if (!includes(resource.active, h)) {
     const shared = allNamed(work2, history.name).items.some(
-      i => !itemAt(work2.resources, i, '68:53').unique && includes(itemAt(work2.resources, i, '68:87').active, h)
+      i => !itemAt(work2.resources, i, '69:53').unique && includes(itemAt(work2.resources, i, '69:87').active, h)
     )
     work2 = agentChanged && !shared ? scheduleHistoryDeletion(work2, r, h) : work2
     return work2
@@ -147,7 +156,7 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
   if (agentChanged && resource.managed) {
     work2 = scheduleHistoryDeletion(ensureAction(work2, r, taskKey('Stop'), h, false).work, r, h)
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '74:5'), { starting: true }), '74:5'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '75:5'), { starting: true }), '75:5'),
     })
     if (resource.parent !== null) {
       work2 = reloadOrRestart(work2, r, h, 'Restarting')
@@ -155,8 +164,8 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
   }
   const since = lastStartIndex(history.outcomes)
   if (since > 0 &&
-    itemAt(history.outcomes, int(since - 1, '82:25'), '82:9').task === 'stop' &&
-    !drop(history.outcomes, since).items.some(o => o.code === 0 || o.code === 8 || o.task === 'start')) {
+    itemAt(history.outcomes, int(since - 1, '83:25'), '83:9').task === taskStop &&
+    !drop(history.outcomes, since).items.some(o => showsHealthy(o.code) || o.task === taskStart)) {
     return work2
   }
   const change = history.changedSinceStart
@@ -172,8 +181,8 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
     }
   }
   for (const i2 of indices(history.outcomes).items) {
-    if (i2 >= since && !isCancelled(history.outcomes, itemAt(history.outcomes, i2, '90:56'))) {
-      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i2, '91:38'))
+    if (i2 >= since && !isCancelled(history.outcomes, itemAt(history.outcomes, i2, '91:56'))) {
+      work2 = checkEntry(work2, r, h, itemAt(history.outcomes, i2, '92:38'))
     }
   }
   return work2
@@ -181,12 +190,12 @@ export function checkHistory(work: Work_, r: number, h: number, history: History
 
 /**
  * Schedules the deletion of a resource's history on a node, after its stop and before its start.
- * (spec/policy/actions/changes.mu:97)
+ * (spec/policy/actions/changes.mu:98)
  */
 export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Work_ {
-  if (itemAt(given2.resources, r, '98:6').failed ||
-    itemAt(given2.hosts, h, '98:35').unclean ||
-    !itemAt(given2.hosts, h, '98:65').online) {
+  if (itemAt(given2.resources, r, '99:6').failed ||
+    itemAt(given2.hosts, h, '99:35').unclean ||
+    !itemAt(given2.hosts, h, '99:65').online) {
     return given2
   }
   const work = orderTasks(ensureAction(given2, r, taskKey('Delete'), h, false).work, r, 'Stop', r, 'Delete', Bond$After)
@@ -195,15 +204,16 @@ export function scheduleHistoryDeletion(given2: Work_, r: number, h: number): Wo
 
 /**
  * Checks one recorded operation. A recurring one is cancelled in maintenance or if it is no longer configured; changed
- * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:107)
+ * parameters are handled by `handleParameterChange`. (spec/policy/actions/changes.mu:108)
  */
 export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Work_ {
-  const resource = itemAt(given2.resources, r, '108:18')
+  const resource = itemAt(given2.resources, r, '109:18')
   const repeats = o.interval > 0
-  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '110:43').maintenance)) {
+  if (repeats && (resource.maintenance || itemAt(given2.hosts, h, '111:43').maintenance)) {
     return cancelAfterStop(given2, r, h, o.interval)
   }
-  if (!repeats && !(o.task === 'monitor' || o.task === 'start' || o.task === 'promote' || o.task === 'migrate_from')) {
+  if (!repeats &&
+    !(o.task === taskMonitor || o.task === taskStart || o.task === taskPromote || o.task === taskMigrateFrom)) {
     return given2
   }
   const configured = resource.operations.items.some(p => p.name === o.task && p.interval === o.interval && enabled(p))
@@ -221,7 +231,7 @@ export function checkEntry(given2: Work_, r: number, h: number, o: Outcome): Wor
 
 /**
  * Schedules clearing of the fail count, if there is one, because the failures occurred under an earlier definition.
- * (spec/policy/actions/changes.mu:134)
+ * (spec/policy/actions/changes.mu:136)
  */
 export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
   return unexpiredFailCount(work, r, h, failureTimeoutOf(work, r)).count === 0
@@ -229,7 +239,7 @@ export function clearFailCountIfAny(work: Work_, r: number, h: number): Work_ {
     : ensureAction(work, r, taskKey('ClearFailures'), h, false).work
 }
 
-/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:139) */
+/** Cancels a recurring monitor, after any stop of its resource. (spec/policy/actions/changes.mu:141) */
 export function cancelAfterStop(given2: Work_, r: number, h: number, interval: number): Work_ {
   const work = cancelMonitor(given2, r, interval, h)
   return addOrdering(
@@ -240,16 +250,16 @@ export function cancelAfterStop(given2: Work_, r: number, h: number, interval: n
   )
 }
 
-/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:145) */
+/** Schedules clearing of the fail counts of orphaned resources. (spec/policy/actions/changes.mu:147) */
 export function clearOrphanFailCounts(work: Work_): Work_ {
   let work2: Work_ = work
   if (!work2.options.stopRemoved) {
     return work2
   }
   for (const r of work2.top.items) {
-    if (itemAt(work2.resources, r, '148:8').removed) {
+    if (itemAt(work2.resources, r, '150:8').removed) {
       for (const h of indices(work2.hosts).items) {
-        if (itemAt(work2.hosts, h, '150:12').online &&
+        if (itemAt(work2.hosts, h, '152:12').online &&
           unexpiredFailCount(work2, r, h, failureTimeoutOf(work2, r)).count > 0) {
           const made = ensureAction(work2, r, taskKey('ClearFailures'), h, false)
           work2 = addOrdering(
@@ -267,7 +277,7 @@ export function clearOrphanFailCounts(work: Work_): Work_ {
 
 /**
  * Reacts to changed parameters: a recurring monitor is rescheduled, and otherwise the resource is reloaded or restarted.
- * (spec/policy/actions/changes.mu:160)
+ * (spec/policy/actions/changes.mu:162)
  */
 export function handleParameterChange(given2: Work_, r: number, h: number, o: Outcome): Work_ {
   if (o.interval > 0) {
@@ -275,17 +285,17 @@ export function handleParameterChange(given2: Work_, r: number, h: number, o: Ou
     let work: Work_ = made.work
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '164:5'), { anew: true }), '164:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '166:5'), { anew: true }), '166:5'),
     })
     return work
   }
   return reloadOrRestart(given2, r, h, o.parameters)
 }
 
-/** A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:171) */
+/** A changed fence device also causes unfencing. (spec/policy/actions/changes.mu:173) */
 export function reloadOrRestart(given2: Work_, r: number, h: number, change: Change): Work_ {
   const reloads = change === 'Reloadable'
-  const work = itemAt(given2.resources, r, '173:17').device
+  const work = itemAt(given2.resources, r, '175:17').device
     ? requireUnfencing(given2, h, DeviceChanged$({ kind: 'DeviceChanged', reload: reloads }))
     : given2
   return reloads
@@ -295,10 +305,10 @@ export function reloadOrRestart(given2: Work_, r: number, h: number, change: Cha
 
 /**
  * Schedules a reload, which a required stop or demotion cancels. A resource with a pending start is restarted instead.
- * (spec/policy/actions/changes.mu:180)
+ * (spec/policy/actions/changes.mu:182)
  */
 export function scheduleReload(given2: Work_, r: number, h: number): Work_ {
-  const resource = itemAt(given2.resources, r, '181:18')
+  const resource = itemAt(given2.resources, r, '183:18')
   if (!resource.managed || resource.failed) {
     return given2
   }

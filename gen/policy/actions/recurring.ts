@@ -5,6 +5,7 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, setOf } from '../../../src/core/value.ts'
 import { addOrdering, ensureAction, findActions, monitorKey, relate, taskKey } from '../../policy/actions/actions.ts'
 import type { Operation } from '../../policy/cib.ts'
+import { taskMonitor } from '../../policy/ocf.ts'
 import {
   type Bond,
   type End,
@@ -33,18 +34,18 @@ const Bond$Implies$Blocks = setOf<Bond>(['Implies', 'Blocks'])
 const Bond$After$Blocks = setOf<Bond>(['After', 'Blocks'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** spec/policy/actions/recurring.mu:9 */
+/** spec/policy/actions/recurring.mu:10 */
 export function enabled(o: Operation): boolean {
   return boolValue(o.values, 'enabled', true)
 }
 
 /**
  * The enabled recurring monitors of a resource. Two with the same interval are a configuration error, and neither runs.
- * (spec/policy/actions/recurring.mu:12)
+ * (spec/policy/actions/recurring.mu:13)
  */
 export function configuredMonitors(work: Work_, r: number): List<Operation> {
   const all = new List<Operation>(
-    itemAt(work.resources, r, '13:25').operations.items.filter(o => o.name === 'monitor' && o.interval > 0),
+    itemAt(work.resources, r, '14:25').operations.items.filter(o => o.name === taskMonitor && o.interval > 0),
   )
   return new List<Operation>(
     all.items.filter(
@@ -55,33 +56,33 @@ export function configuredMonitors(work: Work_, r: number): List<Operation> {
 
 /**
  * Turns the action of a recurring monitor on a node into a required cancellation.
- * (spec/policy/actions/recurring.mu:18)
+ * (spec/policy/actions/recurring.mu:19)
  */
 export function cancelMonitor(given2: Work_, r: number, interval: number, h: number): Work_ {
   const made = ensureAction(given2, r, monitorKey(interval), h, false)
   let work: Work_ = made.work
   const key = made.action
   work = alter(work, {
-    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '21:3'), { task: 'Cancel' }), '21:3'),
+    actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '22:3'), { task: 'Cancel' }), '22:3'),
   })
   return work
 }
 
-/** The action that `cancelMonitor` created. (spec/policy/actions/recurring.mu:26) */
+/** The action that `cancelMonitor` created. (spec/policy/actions/recurring.mu:27) */
 export function cancellationOf(work: Work_, r: number, interval: number, h: number): number {
   return first(findActions(work, r, monitorKey(interval), h)) ?? 0
 }
 
 /**
  * Schedules the monitors of a resource, unless it is blocked or in maintenance.
- * (spec/policy/actions/recurring.mu:30)
+ * (spec/policy/actions/recurring.mu:31)
  */
 export function scheduleMonitors(work: Work_, r: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '31:18')
+  const resource = itemAt(work2.resources, r, '32:18')
   const inMaintenance: boolean = given(
     resource.place,
-    it => it !== null ? itemAt(work2.hosts, it, '33:16').maintenance : false,
+    it => it !== null ? itemAt(work2.hosts, it, '34:16').maintenance : false,
   )
   if (resource.blocked || resource.maintenance) {
     return work2
@@ -104,7 +105,7 @@ export function scheduleMonitors(work: Work_, r: number): Work_ {
 /**
  * Schedules a monitor on the assigned node, or cancels it if it is running for the wrong role. A monitor without a role runs in
  * every role but Promoted. One that is already running (`known`, since reading the history created its action) is optional.
- * (spec/policy/actions/recurring.mu:51)
+ * (spec/policy/actions/recurring.mu:52)
  */
 export function scheduleActiveMonitor(given2: Work_, r: number, o: Operation, h: number): Work_ {
   if (o.role === stopped) {
@@ -114,21 +115,21 @@ export function scheduleActiveMonitor(given2: Work_, r: number, o: Operation, h:
   let work: Work_ = started.work
   const start = started.action
   const known = findActions(work, r, monitorKey(o.interval), h)
-  const optional = itemAt(work.actions, start, '57:18').optional &&
+  const optional = itemAt(work.actions, start, '58:18').optional &&
     size(known) !== 0 &&
-    !known.items.some(a => itemAt(work.actions, a, '57:82').anew)
-  const resource = itemAt(work.resources, r, '58:18')
+    !known.items.some(a => itemAt(work.actions, a, '58:82').anew)
+  const resource = itemAt(work.resources, r, '59:18')
   const fits: boolean = (o.role === unknown_ ? resource.next !== promoted : resource.next === o.role) as boolean
   if (!fits) {
     return optional ? cancelBeforeRoleChange(work, r, o, h) : work
   }
   const made = ensureAction(work, r, monitorKey(o.interval), h, optional)
   work = made.work
-  const node = itemAt(work.hosts, h, '63:14')
-  if (!itemAt(work.actions, start, '64:10').runnable || !node.online || node.unclean) {
+  const node = itemAt(work.hosts, h, '64:14')
+  if (!itemAt(work.actions, start, '65:10').runnable || !node.online || node.unclean) {
     const key = made.action
     work = alter(work, {
-      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '65:5'), { runnable: false }), '65:5'),
+      actions: replaceAt(work.actions, key, alter(itemAt(work.actions, key, '66:5'), { runnable: false }), '66:5'),
     })
   }
   if (!resource.managed) {
@@ -166,11 +167,11 @@ export function scheduleActiveMonitor(given2: Work_, r: number, o: Operation, h:
     : work
 }
 
-/** Cancels a monitor before the action that changes the role. (spec/policy/actions/recurring.mu:92) */
+/** Cancels a monitor before the action that changes the role. (spec/policy/actions/recurring.mu:93) */
 export function cancelBeforeRoleChange(given2: Work_, r: number, o: Operation, h: number): Work_ {
   const work = cancelMonitor(given2, r, o.interval, h)
   const a = cancellationOf(work, r, o.interval, h)
-  const resource = itemAt(work.resources, r, '95:18')
+  const resource = itemAt(work.resources, r, '96:18')
   const before2: Task | null = (resource.role === promoted
     ? 'Demote'
     : resource.role !== started && resource.role !== unpromoted
@@ -187,17 +188,17 @@ export function cancelBeforeRoleChange(given2: Work_, r: number, o: Operation, h
 
 /**
  * Schedules a role=Stopped monitor on every node but the assigned one, where it is cancelled.
- * (spec/policy/actions/recurring.mu:109)
+ * (spec/policy/actions/recurring.mu:110)
  */
 export function scheduleStoppedMonitors(work: Work_, r: number, o: Operation): Work_ {
   let work2: Work_ = work
   for (const h of indices(work2.hosts).items) {
     const known = findActions(work2, r, monitorKey(o.interval), h)
-    if (itemAt(work2.resources, r, '112:8').place === h) {
+    if (itemAt(work2.resources, r, '113:8').place === h) {
       if (size(known) !== 0) {
         work2 = cancelMonitor(work2, r, o.interval, h)
-        if (itemAt(work2.resources, r, '115:12').next === started ||
-          itemAt(work2.resources, r, '115:53').next === unpromoted) {
+        if (itemAt(work2.resources, r, '116:12').next === started ||
+          itemAt(work2.resources, r, '116:53').next === unpromoted) {
           work2 = addOrdering(
             work2,
             Done$({ kind: 'Done', action: cancellationOf(work2, r, o.interval, h) }),
@@ -216,26 +217,26 @@ export function scheduleStoppedMonitors(work: Work_, r: number, o: Operation): W
 
 /**
  * Orders a role=Stopped monitor after the probe and the stop on its node.
- * (spec/policy/actions/recurring.mu:132)
+ * (spec/policy/actions/recurring.mu:133)
  */
 export function orderMonitorAfterStop(work: Work_, r: number, a: number, h: number): Work_ {
   let work2: Work_ = work
-  const managed = itemAt(work2.resources, r, '133:17').managed
+  const managed = itemAt(work2.resources, r, '134:17').managed
   if (managed) {
     for (const p of findActions(work2, r, taskKey('Monitor'), h).items) {
       work2 = relate(work2, p, a, Bond$Blocks)
     }
   }
   for (const s of findActions(work2, r, taskKey('Stop'), h).items) {
-    const stop = itemAt(work2.actions, s, '140:16')
+    const stop = itemAt(work2.actions, s, '141:16')
     if (!stop.optional && !managed) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '141:44'), { optional: true }), '141:44'),
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '142:44'), { optional: true }), '142:44'),
       })
     }
     if (!stop.runnable) {
       work2 = alter(work2, {
-        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '142:28'), { runnable: false }), '142:28'),
+        actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '143:28'), { runnable: false }), '143:28'),
       })
     }
     if (managed) {
@@ -247,9 +248,9 @@ export function orderMonitorAfterStop(work: Work_, r: number, a: number, h: numb
       )
     }
   }
-  if (!itemAt(work2.hosts, h, '147:10').online || itemAt(work2.hosts, h, '147:34').unclean) {
+  if (!itemAt(work2.hosts, h, '148:10').online || itemAt(work2.hosts, h, '148:34').unclean) {
     work2 = alter(work2, {
-      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '147:58'), { runnable: false }), '147:58'),
+      actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '148:58'), { runnable: false }), '148:58'),
     })
   }
   return work2

@@ -11,7 +11,7 @@ import { applyShutdownLocks } from '../../policy/constraints/locks.ts'
 import { unpackOrder, unpackSetOrder } from '../../policy/constraints/orders.ts'
 import { applyTicket } from '../../policy/constraints/tickets.ts'
 import { applyUnownedTickets } from '../../policy/constraints/unowned.ts'
-import { type Work_, topOf, unknown_ } from '../../policy/state.ts'
+import { type Work_, started, topOf, unknown_ } from '../../policy/state.ts'
 
 /**
  * Unpacks the constraints section of the CIB ("Resource Constraints" in Pacemaker Explained). It resolves the resources that each
@@ -40,7 +40,7 @@ export function unpackColocation(work: Work_, c: Colocation): Work_ {
 
 /** A colocation for the Started role (2) applies to every role. (spec/policy/constraints/configured.mu:31) */
 export function colocationRole(role: number): number {
-  return role === 2 ? unknown_ : role
+  return role === started ? unknown_ : role
 }
 
 /**

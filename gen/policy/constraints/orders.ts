@@ -5,6 +5,7 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, type SortedSet, maker, setOf } from '../../../src/core/value.ts'
 import { addOrdering, appendAction, findNodeAction, orderTasks, taskKey } from '../../policy/actions/actions.ts'
 import type { Among, Order } from '../../policy/cib.ts'
+import { taskDemote, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import type { Bond, End, Key, Task, Work_ } from '../../policy/state.ts'
 import { scoreValue } from '../../policy/values.ts'
 
@@ -30,16 +31,34 @@ const Bond$After$Implied = setOf<Bond>(['After', 'Implied'])
 const Bond$Counts$ShowsNext = setOf<Bond>(['Counts', 'ShowsNext'])
 const Bond$Blocks = setOf<Bond>(['Blocks'])
 
-/** spec/policy/constraints/orders.mu:11 */
+/** spec/policy/constraints/orders.mu:12 */
 export function taskOf(name2: string): Task {
-  if (name2 === 'start') return 'Start'
-  if (name2 === 'stop') return 'Stop'
-  if (name2 === 'promote') return 'Promote'
-  if (name2 === 'demote') return 'Demote'
-  return 'Monitor'
+  {
+    if (name2 === taskStart) {
+      return 'Start'
+    }
+  }
+  {
+    if (name2 === taskStop) {
+      return 'Stop'
+    }
+  }
+  {
+    if (name2 === taskPromote) {
+      return 'Promote'
+    }
+  }
+  {
+    if (name2 === taskDemote) {
+      return 'Demote'
+    }
+  }
+  {
+    return 'Monitor'
+  }
 }
 
-/** spec/policy/constraints/orders.mu:19 */
+/** spec/policy/constraints/orders.mu:20 */
 export function inverse(task: Task): Task {
   if (task === 'Start') return 'Stop'
   if (task === 'Stop') return 'Start'
@@ -47,7 +66,7 @@ export function inverse(task: Task): Task {
   return 'Promote'
 }
 
-/** Adds an ordering constraint, and its inverse if it is symmetrical. (spec/policy/constraints/orders.mu:27) */
+/** Adds an ordering constraint, and its inverse if it is symmetrical. (spec/policy/constraints/orders.mu:28) */
 export function unpackOrder(given2: Work_, o: Order): Work_ {
   const first2 = taskOf(o.firstTask)
   const next = taskOf(o.nextTask)
@@ -59,7 +78,7 @@ export function unpackOrder(given2: Work_, o: Order): Work_ {
         alter(taskKey('Enough'), { moment: o.name }),
         minRunnable,
         new List<End>(
-          itemAt(given2.resources, o.first, '37:42').members.items.map(
+          itemAt(given2.resources, o.first, '38:42').members.items.map(
             i => Any$({ kind: 'Any', resource: i, key: taskKey(first2) })
           ),
         ),
@@ -71,7 +90,7 @@ export function unpackOrder(given2: Work_, o: Order): Work_ {
 
 /**
  * Adds the ordering between two members of adjacent resource sets, and its inverse. At least one of the sets has require-all=false;
- * other sets arrive as plain `Order`s. (spec/policy/constraints/orders.mu:46)
+ * other sets arrive as plain `Order`s. (spec/policy/constraints/orders.mu:47)
  */
 export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
   const o = among2.order
@@ -101,7 +120,7 @@ export function unpackSetOrder(given2: Work_, among2: Among): Work_ {
  * Adds one direction of an ordering between sets. `name` is the ID of the set of `r` if that has require-all=false, so that one
  * member suffices. That applies only to start and promote. Otherwise the pair is ordered only if it is `neighbours`: a sequential set
  * takes part only with its member nearest to the other set, and any other set with all its members.
- * (spec/policy/constraints/orders.mu:73)
+ * (spec/policy/constraints/orders.mu:74)
  */
 export function orderSetMember(
   work: Work_,
@@ -131,12 +150,12 @@ export function orderSetMember(
   }
 }
 
-/** spec/policy/constraints/orders.mu:94 */
+/** spec/policy/constraints/orders.mu:95 */
 export function isStartOrPromote(task: Task): boolean {
   return task === 'Start' || task === 'Promote'
 }
 
-/** The flags of the ordering as configured. (spec/policy/constraints/orders.mu:97) */
+/** The flags of the ordering as configured. (spec/policy/constraints/orders.mu:98) */
 export function forwardFlags(o: Order): SortedSet<Bond> {
   const it = o.strength
   if (it === 'Mandatory') return !(o.symmetrical ?? true)
@@ -148,7 +167,7 @@ export function forwardFlags(o: Order): SortedSet<Bond> {
 
 /**
  * The flags of the inverse ordering; none if it is asymmetric or of kind Serialize.
- * (spec/policy/constraints/orders.mu:107)
+ * (spec/policy/constraints/orders.mu:108)
  */
 export function inverseFlags(o: Order): SortedSet<Bond> {
   return o.strength === 'Serialize' || !(o.symmetrical ?? true)
@@ -158,10 +177,10 @@ export function inverseFlags(o: Order): SortedSet<Bond> {
 
 /**
  * The number of instances of the `first` clone that must be runnable, or 0 for an ordinary ordering.
- * (spec/policy/constraints/orders.mu:113)
+ * (spec/policy/constraints/orders.mu:114)
  */
 export function cloneMinOf(work: Work_, o: Order): number {
-  const resource = itemAt(work.resources, o.first, '114:18')
+  const resource = itemAt(work.resources, o.first, '115:18')
   if (resource.sort !== 'Clone') {
     return 0
   }
@@ -170,7 +189,7 @@ export function cloneMinOf(work: Work_, o: Order): number {
 
 /**
  * Orders `next` after a pseudo-action that is runnable if at least `minRunnable` of `firsts` are.
- * (spec/policy/constraints/orders.mu:120)
+ * (spec/policy/constraints/orders.mu:121)
  */
 export function orderAfterMinRunnable(
   given2: Work_,
@@ -186,8 +205,8 @@ export function orderAfterMinRunnable(
     actions: replaceAt(
       work.actions,
       a,
-      alter(itemAt(work.actions, a, '130:22'), { pseudo: true, least: minRunnable }),
-      '130:3',
+      alter(itemAt(work.actions, a, '131:22'), { pseudo: true, least: minRunnable }),
+      '131:3',
     ),
   })
   for (const first2 of firsts.items) {

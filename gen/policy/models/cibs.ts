@@ -19,6 +19,8 @@ import type {
 } from '../../policy/cib.ts'
 import { type Fact, type Setting, numeral, settingValue, word } from '../../policy/models/facts.ts'
 import { nodeEntries, valueSet } from '../../policy/models/status.ts'
+import { taskMonitor, taskStart } from '../../policy/ocf.ts'
+import { unknown_ } from '../../policy/state.ts'
 import type { Block, Rule, Value } from '../../policy/values.ts'
 
 /** Builds the scheduler's input from a list of facts, as the CIB reader does from XML. */
@@ -72,7 +74,7 @@ const Unowned$ = maker<Constraint>('kind', '_1')
 const Location$ = maker<Location>('name', 'resource', 'role', 'rule', 'score', 'attribute', 'discovery')
 const Order$ = maker<Order>('name', 'first', 'firstTask', 'next', 'nextTask', 'strength', 'symmetrical', 'requireAll')
 
-/** spec/policy/models/cibs.mu:9 */
+/** spec/policy/models/cibs.mu:11 */
 export function cibOf(facts: List<Fact>): Cib {
   let cib: Cib = Cib$({
     now: 1000,
@@ -97,12 +99,12 @@ export function cibOf(facts: List<Fact>): Cib {
   return alter(cib, { nodes: nodeEntries(cib.resources, facts) })
 }
 
-/** spec/policy/models/cibs.mu:31 */
+/** spec/policy/models/cibs.mu:33 */
 export function entryOf(cib: Cib, name2: string): number {
   return size(before(new List<string>(cib.resources.items.map(r => r.name)), name2))
 }
 
-/** spec/policy/models/cibs.mu:33 */
+/** spec/policy/models/cibs.mu:35 */
 export function declare(cib: Cib, fact: Fact): Cib {
   let cib2: Cib = cib
   if (fact.kind === 'Primitives') {
@@ -118,8 +120,8 @@ export function declare(cib: Cib, fact: Fact): Cib {
       resources: replaceAt(
         cib2.resources,
         key,
-        alter(itemAt(cib2.resources, key, '38:7'), { class: 'stonith' }),
-        '38:7',
+        alter(itemAt(cib2.resources, key, '40:7'), { class: 'stonith' }),
+        '40:7',
       ),
     })
   } else if (fact.kind === 'GroupOf') {
@@ -151,7 +153,7 @@ export function declare(cib: Cib, fact: Fact): Cib {
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:57 */
+/** spec/policy/models/cibs.mu:59 */
 export function addEntry(cib: Cib, name2: string, variant: Sort, parent: string): Cib {
   let cib2: Cib = cib
   const p = entryOf(cib2, parent)
@@ -160,10 +162,10 @@ export function addEntry(cib: Cib, name2: string, variant: Sort, parent: string)
       resources: replaceAt(
         cib2.resources,
         p,
-        alter(itemAt(cib2.resources, p, '60:5'), {
-          members: append(itemAt(cib2.resources, p, '60:40').members, size(cib2.resources)),
+        alter(itemAt(cib2.resources, p, '62:5'), {
+          members: append(itemAt(cib2.resources, p, '62:40').members, size(cib2.resources)),
         }),
-        '60:5',
+        '62:5',
       ),
     })
   }
@@ -186,7 +188,7 @@ export function addEntry(cib: Cib, name2: string, variant: Sort, parent: string)
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:78 */
+/** spec/policy/models/cibs.mu:80 */
 export function addCollective(cib: Cib, name2: string, variant: Sort, parent: string, members: List<string>): Cib {
   let cib2: Cib = cib
   cib2 = addEntry(cib2, name2, variant, parent)
@@ -196,19 +198,19 @@ export function addCollective(cib: Cib, name2: string, variant: Sort, parent: st
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:83 */
+/** spec/policy/models/cibs.mu:85 */
 export function addConnection(cib: Cib, name2: string, parent: string): Cib {
   let cib2: Cib = cib
   cib2 = addEntry(cib2, name2, 'Primitive', parent)
   const key = entryOf(cib2, name2)
   cib2 = alter(cib2, {
-    resources: replaceAt(cib2.resources, key, alter(itemAt(cib2.resources, key, '85:3'), { type: 'remote' }), '85:3'),
+    resources: replaceAt(cib2.resources, key, alter(itemAt(cib2.resources, key, '87:3'), { type: 'remote' }), '87:3'),
   })
-  cib2 = addOperation(cib2, name2, 'monitor', 30, 0, '')
+  cib2 = addOperation(cib2, name2, taskMonitor, 30, unknown_, '')
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:89 */
+/** spec/policy/models/cibs.mu:91 */
 export function addGuest(cib: Cib, name2: string, container: string, parent: string): Cib {
   let cib2: Cib = cib
   cib2 = addEntry(cib2, container, 'Primitive', parent)
@@ -217,7 +219,7 @@ export function addGuest(cib: Cib, name2: string, container: string, parent: str
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:95 */
+/** spec/policy/models/cibs.mu:97 */
 export function addBundle(
   cib: Cib,
   replicas: number,
@@ -227,10 +229,10 @@ export function addBundle(
 ): Cib {
   let cib2: Cib = cib
   cib2 = addEntry(cib2, 'x', 'Bundle', '')
-  for (const i of range(0, int(replicas - 1, '97:18'), '97:12').items) {
-    const container = itemAt(List.of<string>('x-podman-0', 'x-podman-1'), i, '98:21')
-    const connection = itemAt(List.of<string>('x-0', 'x-1'), i, '99:22')
-    const address = itemAt(List.of<string>('x-ip-192.0.2.1', 'x-ip-192.0.2.2'), i, '100:19')
+  for (const i of range(0, int(replicas - 1, '99:18'), '99:12').items) {
+    const container = itemAt(List.of<string>('x-podman-0', 'x-podman-1'), i, '100:21')
+    const connection = itemAt(List.of<string>('x-0', 'x-1'), i, '101:22')
+    const address = itemAt(List.of<string>('x-ip-192.0.2.1', 'x-ip-192.0.2.2'), i, '102:19')
     if (size(members) === 0) {
       cib2 = addEntry(cib2, container, 'Primitive', 'x')
     } else {
@@ -244,7 +246,7 @@ export function addBundle(
         [['#replica', Number$({ kind: 'Number', _1: i })], ['#part', Word$({ kind: 'Word', _1: 'container' })]],
       ),
     )
-    cib2 = addOperation(cib2, container, 'monitor', 60, 0, '')
+    cib2 = addOperation(cib2, container, taskMonitor, 60, unknown_, '')
     if (addresses) {
       cib2 = addEntry(cib2, address, 'Primitive', 'x')
       cib2 = addMeta(
@@ -254,7 +256,7 @@ export function addBundle(
           [['#replica', Number$({ kind: 'Number', _1: i })], ['#part', Word$({ kind: 'Word', _1: 'address' })]],
         ),
       )
-      cib2 = addOperation(cib2, address, 'monitor', 60, 0, '')
+      cib2 = addOperation(cib2, address, taskMonitor, 60, unknown_, '')
     }
   }
   if (size(members) === 0) {
@@ -276,7 +278,7 @@ export function addBundle(
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:121 */
+/** spec/policy/models/cibs.mu:123 */
 export function addMeta(cib: Cib, name2: string, options: SortedMap<string, Setting>): Cib {
   let cib2: Cib = cib
   const e = entryOf(cib2, name2)
@@ -284,19 +286,19 @@ export function addMeta(cib: Cib, name2: string, options: SortedMap<string, Sett
     resources: replaceAt(
       cib2.resources,
       e,
-      alter(itemAt(cib2.resources, e, '123:3'), {
+      alter(itemAt(cib2.resources, e, '125:3'), {
         meta: concat(
           new List<Block>(pairs(options).map(([option, value]) => valueSet(option, value))),
-          itemAt(cib2.resources, e, '123:85').meta,
+          itemAt(cib2.resources, e, '125:85').meta,
         ),
       }),
-      '123:3',
+      '125:3',
     ),
   })
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:126 */
+/** spec/policy/models/cibs.mu:128 */
 export function addOperation(
   cib: Cib,
   name2: string,
@@ -312,7 +314,7 @@ export function addOperation(
   )
   const operation = Operation$({
     name: task,
-    interval: int(1000 * interval, '129:51'),
+    interval: int(1000 * interval, '131:51'),
     role,
     values: options,
     blocks: List.of<Block>(),
@@ -321,16 +323,16 @@ export function addOperation(
     resources: replaceAt(
       cib2.resources,
       e,
-      alter(itemAt(cib2.resources, e, '130:3'), {
-        operations: append(itemAt(cib2.resources, e, '130:41').operations, operation),
+      alter(itemAt(cib2.resources, e, '132:3'), {
+        operations: append(itemAt(cib2.resources, e, '132:41').operations, operation),
       }),
-      '130:3',
+      '132:3',
     ),
   })
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:133 */
+/** spec/policy/models/cibs.mu:135 */
 export function setOption(cib: Cib, fact: Fact): Cib {
   let cib2: Cib = cib
   if (fact.kind === 'WithoutQuorum') {
@@ -361,7 +363,7 @@ export function setOption(cib: Cib, fact: Fact): Cib {
     }
   } else if (fact.kind === 'Monitored') {
     const { name: name5, interval, role } = fact
-    cib2 = addOperation(cib2, name5, 'monitor', interval, role, '')
+    cib2 = addOperation(cib2, name5, taskMonitor, interval, role, '')
   } else if (fact.kind === 'OnFail') {
     const { name: name6, task, interval: interval2, role: role2, policy } = fact
     cib2 = addOperation(cib2, name6, task, interval2, role2, policy)
@@ -371,7 +373,7 @@ export function setOption(cib: Cib, fact: Fact): Cib {
   return cib2
 }
 
-/** spec/policy/models/cibs.mu:154 */
+/** spec/policy/models/cibs.mu:156 */
 export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
   return nested(
     () => {
@@ -481,21 +483,21 @@ export function constraintsOf(cib: Cib, fact: Fact): List<Constraint> {
       }
       return List.of<Constraint>()
     },
-    '154:1',
+    '156:1',
   )
 }
 
-/** spec/policy/models/cibs.mu:194 */
+/** spec/policy/models/cibs.mu:196 */
 export function onNode(node: string): Rule {
   return Attribute$({ kind: 'Attribute', name: '#uname', test: 'Equal', than: word(node), as: 'Text' })
 }
 
-/** spec/policy/models/cibs.mu:196 */
+/** spec/policy/models/cibs.mu:198 */
 export function locationOf(cib: Cib, name2: string, rule: Rule, score: number): Location {
   return Location$({
     name: 'location',
     resource: entryOf(cib, name2),
-    role: 0,
+    role: unknown_,
     rule,
     score,
     attribute: null,
@@ -503,14 +505,14 @@ export function locationOf(cib: Cib, name2: string, rule: Rule, score: number): 
   })
 }
 
-/** spec/policy/models/cibs.mu:207 */
+/** spec/policy/models/cibs.mu:209 */
 export function orderOf(cib: Cib, one: string, next: string): Order {
   return Order$({
     name: 'order',
     first: entryOf(cib, one),
-    firstTask: 'start',
+    firstTask: taskStart,
     next: entryOf(cib, next),
-    nextTask: 'start',
+    nextTask: taskStart,
     strength: 'Mandatory',
     symmetrical: null,
     requireAll: true,

@@ -427,7 +427,7 @@ export const Planner: Machine<PlannerConfig, PlannerState, { hears: Schedule, em
   kind: 'machine',
   name: 'Planner',
   module: 'policy/models/plans',
-  hash: '5d05d452545630f0c8ea9df208459c7d1bc5730a770dcab606273a0f7014e780',
+  hash: '0c4a53dcdaa0e5726a33ac8adeb9e0b2831b01151109c9fa521b80bc52a54b35',
   config: settings.fields,
   phases: [],
   state: rules.state,

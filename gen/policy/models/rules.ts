@@ -29,7 +29,7 @@ import { type Fact, FactShape, type Setting } from '../../policy/models/facts.ts
 import { type PlannedAction, PlannedActionShape } from '../../policy/models/plans.ts'
 import { clusterNodes } from '../../policy/models/status.ts'
 import { infinity } from '../../policy/scores.ts'
-import { type Task, promoted } from '../../policy/state.ts'
+import { type Task, promoted, unknown_ } from '../../policy/state.ts'
 
 /**
  * The rules that every transition must keep. They read only the facts of a CIB and the graph, and share no code with the scheduler.
@@ -38,12 +38,12 @@ import { type Task, promoted } from '../../policy/state.ts'
 const file = 'spec/policy/models/rules.mu'
 const { int, itemAt, nested, range, round, sum, valueAt } = partialOps(file)
 
-/** An active primitive or instance. It `leads` if it is promoted. (spec/policy/models/rules.mu:10) */
+/** An active primitive or instance. It `leads` if it is promoted. (spec/policy/models/rules.mu:11) */
 export type ActiveCopy = Rec & { readonly name: string; readonly node: string; readonly leads: boolean }
 
 /**
  * An executed graph. `earlier` has the actions that could run, each with all that it has waited for, directly or not.
- * (spec/policy/models/rules.mu:13)
+ * (spec/policy/models/rules.mu:14)
  */
 export type Execution = Rec & {
   readonly facts: List<Fact>
@@ -96,7 +96,7 @@ const Property$ = maker<Fact>('kind', 'name', 'value')
 
 const Task$Start$MigrateFrom$Promote$Demote$Stop = setOf<Task>(['Start', 'MigrateFrom', 'Promote', 'Demote', 'Stop'])
 
-/** spec/policy/models/rules.mu:15 */
+/** spec/policy/models/rules.mu:16 */
 export function executed(facts: List<Fact>, plan: SortedMap<PlannedAction, SortedSet<PlannedAction>>): Execution {
   let copies: SortedSet<ActiveCopy> = emptySet<ActiveCopy>()
   for (const fact of facts.items) {
@@ -117,13 +117,13 @@ export function executed(facts: List<Fact>, plan: SortedMap<PlannedAction, Sorte
   })
   let done2: number = -1
   for (let turn = 0; size(e.earlier) > done2; turn++) {
-    round(turn, 1000, '23:3')
+    round(turn, 1000, '24:3')
     done2 = size(e.earlier)
     for (const [action, inputs] of pairs(dropKeys(plan, keysOf(e.earlier)))) {
       if (inputs.items.every(input2 => has(e.earlier, input2))) {
         let all: SortedSet<PlannedAction> = inputs
         for (const input3 of inputs.items) {
-          all = union(all, valueAt(e.earlier, input3, '28:44'))
+          all = union(all, valueAt(e.earlier, input3, '29:44'))
         }
         e = alter(e, { earlier: put(e.earlier, action, all) })
         e = alter(e, { final: afterAction(e.final, action) })
@@ -133,7 +133,7 @@ export function executed(facts: List<Fact>, plan: SortedMap<PlannedAction, Sorte
   return e
 }
 
-/** spec/policy/models/rules.mu:37 */
+/** spec/policy/models/rules.mu:38 */
 export function afterAction(copies: SortedSet<ActiveCopy>, action: PlannedAction): SortedSet<ActiveCopy> {
   if (action.kind === 'OnNode' && action.task === 'Fence') {
     const { node } = action
@@ -157,7 +157,7 @@ export function afterAction(copies: SortedSet<ActiveCopy>, action: PlannedAction
 
 /**
  * The facts after the transition: the history shows the final copies without failures, and the fenced nodes are off.
- * (spec/policy/models/rules.mu:46)
+ * (spec/policy/models/rules.mu:47)
  */
 export function factsAfter(e: Execution): List<Fact> {
   let all: List<Fact> = new List<Fact>(
@@ -179,12 +179,12 @@ export function factsAfter(e: Execution): List<Fact> {
   return all
 }
 
-/** spec/policy/models/rules.mu:59 */
+/** spec/policy/models/rules.mu:60 */
 export function states(e: Execution, fact: Fact): boolean {
   return e.facts.items.some(f => same(f, fact))
 }
 
-/** The primitives of a resource. (spec/policy/models/rules.mu:62) */
+/** The primitives of a resource. (spec/policy/models/rules.mu:63) */
 export function leaves(e: Execution, name2: string): List<string> {
   for (const fact of e.facts.items) {
     matched: {
@@ -227,11 +227,11 @@ export function leaves(e: Execution, name2: string): List<string> {
   return List.of<string>(name2)
 }
 
-/** spec/policy/models/rules.mu:71 */
+/** spec/policy/models/rules.mu:72 */
 export function limitOf(e: Execution, clone: string, option: string, otherwise: number): number {
   return first(
     new List<number>(
-      range(0, 3, '72:21').items.filter(
+      range(0, 3, '73:21').items.filter(
         n => states(e, Meta$({ kind: 'Meta', name: clone, option, value: Number$({ kind: 'Number', _1: n }) }))
       ),
     ),
@@ -239,29 +239,29 @@ export function limitOf(e: Execution, clone: string, option: string, otherwise: 
     otherwise
 }
 
-/** spec/policy/models/rules.mu:74 */
+/** spec/policy/models/rules.mu:75 */
 export function nodesOf(copies: SortedSet<ActiveCopy>, name2: string, role: number): SortedSet<string> {
   return setOf<string>(copies.items.filter(c => c.name === name2 && (c.leads || role !== promoted)).map(c => c.node))
 }
 
-/** spec/policy/models/rules.mu:77 */
+/** spec/policy/models/rules.mu:78 */
 export function actionsOf(e: Execution, task: Task, name2: string): SortedSet<PlannedAction> {
   return setOf<PlannedAction>(e.earlier.keys.filter(a => a.kind === 'Do' ? a.task === task && a.name === name2 : false))
 }
 
-/** spec/policy/models/rules.mu:80 */
+/** spec/policy/models/rules.mu:81 */
 export function fencedNodes(e: Execution): SortedSet<string> {
   return setOf<string>(
     clusterNodes(e.facts).items.filter(node => has(e.earlier, OnNode$({ kind: 'OnNode', task: 'Fence', node }))),
   )
 }
 
-/** spec/policy/models/rules.mu:83 */
+/** spec/policy/models/rules.mu:84 */
 export function waitsFor(e: Execution, later: SortedSet<PlannedAction>, firsts: SortedSet<PlannedAction>): boolean {
-  return later.items.every(a => subset(firsts, valueAt(e.earlier, a, '84:36')))
+  return later.items.every(a => subset(firsts, valueAt(e.earlier, a, '85:36')))
 }
 
-/** spec/policy/models/rules.mu:86 */
+/** spec/policy/models/rules.mu:87 */
 export function activations(e: Execution): SortedSet<PlannedAction> {
   return setOf<PlannedAction>(
     e.earlier.keys.filter(a => a.kind === 'Do' && a.task === 'Start' || a.kind === 'Do' && a.task === 'Promote'),
@@ -270,7 +270,7 @@ export function activations(e: Execution): SortedSet<PlannedAction> {
 
 /**
  * The limits hold at the end. They also hold on the way, because starts wait for stops, and promotions for demotions.
- * (spec/policy/models/rules.mu:92)
+ * (spec/policy/models/rules.mu:93)
  */
 export function keepsLimits(e: Execution, fact: Fact): boolean {
   return nested(
@@ -299,23 +299,23 @@ export function keepsLimits(e: Execution, fact: Fact): boolean {
       }
       return true
     },
-    '92:1',
+    '93:1',
   )
 }
 
-/** spec/policy/models/rules.mu:103 */
+/** spec/policy/models/rules.mu:104 */
 export function atMost(e: Execution, name2: string, most: number): boolean {
   return size(nodesOf(e.final, name2, 0)) <= most &&
     waitsFor(e, actionsOf(e, 'Start', name2), actionsOf(e, 'Stop', name2))
 }
 
-/** spec/policy/models/rules.mu:106 */
+/** spec/policy/models/rules.mu:107 */
 export function keepsLocation(e: Execution, fact: Fact): boolean {
   return nested(
     () => {
       if (fact.kind === 'Prefers') {
         const { name: name2, node, score } = fact
-        return keepsLocation(e, PrefersAs$({ kind: 'PrefersAs', name: name2, role: 0, node, score }))
+        return keepsLocation(e, PrefersAs$({ kind: 'PrefersAs', name: name2, role: unknown_, node, score }))
       }
       if (fact.kind === 'PrefersAs') {
         const { name: name3, role, node: node2, score: score2 } = fact
@@ -330,7 +330,7 @@ export function keepsLocation(e: Execution, fact: Fact): boolean {
         const capacity = fact.value._1
         return sum(
           e.final.items.filter(c2 => c2.node === node4).map(c2 => limitOf(e, c2.name, '#utilization:cpu', 0)),
-          '111:5',
+          '112:5',
         ) <=
           capacity
       }
@@ -344,11 +344,11 @@ export function keepsLocation(e: Execution, fact: Fact): boolean {
         return true
       }
     },
-    '106:1',
+    '107:1',
   )
 }
 
-/** spec/policy/models/rules.mu:116 */
+/** spec/policy/models/rules.mu:117 */
 export function keepsColocation(e: Execution, fact: Fact): boolean {
   return nested(
     () => {
@@ -376,8 +376,8 @@ export function keepsColocation(e: Execution, fact: Fact): boolean {
             e,
             With$({
               kind: 'With',
-              dependent: itemAt(members, i, '123:68'),
-              primary: itemAt(members, int(i - 1, '123:88'), '123:80'),
+              dependent: itemAt(members, i, '124:68'),
+              primary: itemAt(members, int(i - 1, '124:88'), '124:80'),
               score: infinity,
             }),
           )
@@ -385,18 +385,18 @@ export function keepsColocation(e: Execution, fact: Fact): boolean {
       }
       return true
     },
-    '116:1',
+    '117:1',
   )
 }
 
-/** spec/policy/models/rules.mu:127 */
+/** spec/policy/models/rules.mu:128 */
 export function keepsOrder(e: Execution, fact: Fact): boolean {
   if (fact.kind === 'Before') {
     const { first: one, next } = fact
     return leaves(e, one).items.every(f => leaves(e, next).items.every(n => isOrdered(e, f, 0, n)))
   }
-  if (fact.kind === 'BeforeAs' && fact.firstTask === 'promote' && fact.nextTask === 'start') {
-    const { first: one2, next: next2, strength, symmetrical } = fact
+  if (fact.kind === 'BeforeAs') {
+    const { first: one2, firstTask: taskPromote, next: next2, nextTask: taskStart, strength, symmetrical } = fact
     if (strength === 'Mandatory' && symmetrical) {
       return leaves(e, one2).items.every(f2 => leaves(e, next2).items.every(n2 => isOrdered(e, f2, promoted, n2)))
     }
@@ -404,7 +404,7 @@ export function keepsOrder(e: Execution, fact: Fact): boolean {
   if (fact.kind === 'GroupOf') {
     const { members } = fact
     return drop(indices(members), 1).items.every(
-      i => isOrdered(e, itemAt(members, int(i - 1, '131:86'), '131:78'), 0, itemAt(members, i, '131:97'))
+      i => isOrdered(e, itemAt(members, int(i - 1, '132:86'), '132:78'), 0, itemAt(members, i, '132:97'))
     )
   }
   {
@@ -414,7 +414,7 @@ export function keepsOrder(e: Execution, fact: Fact): boolean {
 
 /**
  * `next` is active only if `one` has its role. It starts after `one` enters that role, and stops before `one` leaves it.
- * (spec/policy/models/rules.mu:136)
+ * (spec/policy/models/rules.mu:137)
  */
 export function isOrdered(e: Execution, one: string, role: number, next: string): boolean {
   return (size(nodesOf(e.final, next, 0)) === 0 || size(nodesOf(e.final, one, role)) !== 0) &&
@@ -425,7 +425,7 @@ export function isOrdered(e: Execution, one: string, role: number, next: string)
 
 /**
  * A node that is lost, or on which a stop has failed, is fenced before any start or promotion. Without quorum there is neither.
- * (spec/policy/models/rules.mu:145)
+ * (spec/policy/models/rules.mu:146)
  */
 export function keepsFencing(e: Execution, fact: Fact): boolean {
   return nested(
@@ -435,25 +435,25 @@ export function keepsFencing(e: Execution, fact: Fact): boolean {
         return has(fencedNodes(e), node) &&
           waitsFor(e, activations(e), setOf<PlannedAction>([OnNode$({ kind: 'OnNode', task: 'Fence', node })]))
       }
-      if (fact.kind === 'Exited' && fact.task === 'stop') {
-        const { node: node2 } = fact
+      if (fact.kind === 'Exited') {
+        const { node: node2, task: taskStop } = fact
         return keepsFencing(e, NodeLost$({ kind: 'NodeLost', node: node2 }))
       }
       if (fact.kind === 'WithoutQuorum') return size(activations(e)) === 0 && size(e.final) === 0
       return true
     },
-    '145:1',
+    '146:1',
   )
 }
 
-/** spec/policy/models/rules.mu:152 */
+/** spec/policy/models/rules.mu:153 */
 export function justifiesFencing(e: Execution, fact: Fact, node: string): boolean {
   if (fact.kind === 'NodeLost') {
     const { node: n } = fact
     return n === node
   }
-  if (fact.kind === 'Exited' && fact.task === 'stop') {
-    const { node: n2 } = fact
+  if (fact.kind === 'Exited') {
+    const { node: n2, task: taskStop } = fact
     return n2 === node
   }
   if (fact.kind === 'NeedsTicket' && fact.loss === 'fence') {
@@ -463,12 +463,12 @@ export function justifiesFencing(e: Execution, fact: Fact, node: string): boolea
   return false
 }
 
-/** spec/policy/models/rules.mu:159 */
+/** spec/policy/models/rules.mu:160 */
 export function isRevoked(e: Execution): boolean {
   return !e.facts.items.some(f => f.kind === 'TicketGranted')
 }
 
-/** spec/policy/models/rules.mu:161 */
+/** spec/policy/models/rules.mu:162 */
 export function keepsTicket(e: Execution, fact: Fact): boolean {
   if (fact.kind === 'NeedsTicket') {
     const { name: name2, role } = fact
@@ -482,7 +482,7 @@ export function keepsTicket(e: Execution, fact: Fact): boolean {
   return true
 }
 
-/** spec/policy/models/rules.mu:169 */
+/** spec/policy/models/rules.mu:170 */
 export function keepsLossPolicy(e: Execution, fact: Fact): boolean {
   if (fact.kind === 'NeedsTicket') {
     const { name: name2, role, loss } = fact
@@ -501,7 +501,7 @@ export function keepsLossPolicy(e: Execution, fact: Fact): boolean {
   }
 }
 
-/** spec/policy/models/rules.mu:176 */
+/** spec/policy/models/rules.mu:177 */
 export function appliesLoss(e: Execution, name2: string, role: number, loss: string): boolean {
   if (loss === 'freeze') {
     return same(nodesOf(e.final, name2, role), nodesOf(e.initial, name2, role))

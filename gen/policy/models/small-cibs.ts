@@ -47,7 +47,7 @@ import type { Rule } from '../../policy/values.ts'
 const file = 'spec/policy/models/small-cibs.mu'
 const { $oneOf, int, itemAt } = partialOps(file)
 
-/** spec/policy/models/small-cibs.mu:15 */
+/** spec/policy/models/small-cibs.mu:16 */
 export type ChooseFacts = Rec & { readonly kind: 'ChooseFacts' }
 
 export const ChooseFactsShape: RecordShape = { kind: 'record', name: 'ChooseFacts', tag: true, fields: [] }
@@ -74,24 +74,24 @@ export const sticky: Fact = DefaultIf$({
 
 export const losses: List<string> = List.of<string>('', 'stop', 'demote', 'fence', 'freeze')
 
-/** None of these facts, or one of them. (spec/policy/models/small-cibs.mu:56) */
+/** None of these facts, or one of them. (spec/policy/models/small-cibs.mu:57) */
 export function perhaps(facts: List<Fact>): List<List<Fact>> {
   return concat(List.of<List<Fact>>(take(facts, 0)), new List<List<Fact>>(facts.items.map(fact => List.of<Fact>(fact))))
 }
 
-/** spec/policy/models/small-cibs.mu:58 */
+/** spec/policy/models/small-cibs.mu:59 */
 export function anywhere(name2: string): List<List<Fact>> {
   return perhaps(
     List.of<Fact>(Runs$({ kind: 'Runs', name: name2, node: 'n1' }), Runs$({ kind: 'Runs', name: name2, node: 'n2' })),
   )
 }
 
-/** spec/policy/models/small-cibs.mu:59 */
+/** spec/policy/models/small-cibs.mu:60 */
 export function anyRole(node: string): List<List<Fact>> {
   return perhaps(List.of<Fact>(Runs$({ kind: 'Runs', name: 'p', node }), Leads$({ kind: 'Leads', name: 'p', node })))
 }
 
-/** spec/policy/models/small-cibs.mu:61 */
+/** spec/policy/models/small-cibs.mu:62 */
 export function trouble(): List<List<Fact>> {
   return perhaps(
     List.of<Fact>(
@@ -102,7 +102,7 @@ export function trouble(): List<List<Fact>> {
   )
 }
 
-/** spec/policy/models/small-cibs.mu:63 */
+/** spec/policy/models/small-cibs.mu:64 */
 export function promotable(): List<Fact> {
   return List.of<Fact>(
     PromotableOf$({ kind: 'PromotableOf', name: 'm', member: 'p' }),
@@ -162,7 +162,7 @@ function react(name: string): Reaction<CibChooserWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/policy/models/small-cibs.mu:28 */
+/** spec/policy/models/small-cibs.mu:29 */
 function onChooseFacts(x: CibChooserWork): void {
   const { config, state } = x
   if (!x.asked(0, state.chosen < size(config.shape))) return x.refuse(0) // the CIB is complete
@@ -170,12 +170,12 @@ function onChooseFacts(x: CibChooserWork): void {
     1,
     $oneOf(
       toSet(
-        new List<List<Fact>>(itemAt(config.shape, state.chosen, '30:46').items.map(more => concat(state.facts, more))),
+        new List<List<Fact>>(itemAt(config.shape, state.chosen, '31:46').items.map(more => concat(state.facts, more))),
       ),
-      '30:14',
+      '31:14',
     ),
   )
-  state.chosen = x.wrote(2, int(state.chosen + 1, '31:15'))
+  state.chosen = x.wrote(2, int(state.chosen + 1, '32:15'))
   if (!x.asked(3, state.chosen === size(config.shape))) return x.refuse(3) // there are further choices
   const plan = planOf(schedule(cibOf(state.facts)))
   const e = executed(state.facts, plan)
@@ -217,12 +217,12 @@ const settings: Settings<CibChooserConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 29, column: 10, text: 'chosen < size(config.shape)', reason: 'the CIB is complete' },
-  /* 1 */ { kind: 'assign', file, line: 30, column: 5, text: 'facts := oneOf([facts + more for more in config.shape[chosen]])', field: 'facts' },
-  /* 2 */ { kind: 'assign', file, line: 31, column: 5, text: 'chosen := chosen + 1', field: 'chosen' },
-  /* 3 */ { kind: 'when', file, line: 32, column: 10, text: 'chosen == size(config.shape)', reason: 'there are further choices' },
-  /* 4 */ { kind: 'assign', file, line: 48, column: 5, text: 'broken := { rule for rule, holds in kept where not holds }', field: 'broken' },
-  /* 5 */ { kind: 'assign', file, line: 49, column: 5, text: 'activates := activations(e) != {}', field: 'activates' },
+  /* 0 */ { kind: 'when', file, line: 30, column: 10, text: 'chosen < size(config.shape)', reason: 'the CIB is complete' },
+  /* 1 */ { kind: 'assign', file, line: 31, column: 5, text: 'facts := oneOf([facts + more for more in config.shape[chosen]])', field: 'facts' },
+  /* 2 */ { kind: 'assign', file, line: 32, column: 5, text: 'chosen := chosen + 1', field: 'chosen' },
+  /* 3 */ { kind: 'when', file, line: 33, column: 10, text: 'chosen == size(config.shape)', reason: 'there are further choices' },
+  /* 4 */ { kind: 'assign', file, line: 49, column: 5, text: 'broken := { rule for rule, holds in kept where not holds }', field: 'broken' },
+  /* 5 */ { kind: 'assign', file, line: 50, column: 5, text: 'activates := activations(e) != {}', field: 'activates' },
 ]
 
 const rules: Rules<CibChooserConfig, CibChooserState> = {
@@ -237,7 +237,7 @@ const rules: Rules<CibChooserConfig, CibChooserState> = {
   draft: (before, write) => produce<CibChooserState, Open<CibChooserState>>(before, write),
 }
 
-/** spec/policy/models/small-cibs.mu:17 */
+/** spec/policy/models/small-cibs.mu:18 */
 export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   hears: ChooseFacts,
   emits: never,
@@ -246,7 +246,7 @@ export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   kind: 'machine',
   name: 'CibChooser',
   module: 'policy/models/small-cibs',
-  hash: 'eadf2be4b0c582ac2cfe9610e926168417c951852217ab62ae72ba221609df04',
+  hash: '1317787efb355dbc264b56542342dd2ab48ff49c7749d7bde401bd703b643d11',
   config: settings.fields,
   phases: [],
   state: rules.state,
@@ -256,7 +256,7 @@ export const CibChooser: Machine<CibChooserConfig, CibChooserState, {
   sends: [],
   emits: [],
   sites,
-  choosesAt: 'spec/policy/models/small-cibs.mu:30',
+  choosesAt: 'spec/policy/models/small-cibs.mu:31',
   rules,
   configure: (self, given) => configure(settings, self, given),
   initial: (context, kept) => firstState(rules, context, kept),

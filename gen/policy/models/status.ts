@@ -30,6 +30,18 @@ import type {
   ResourceEntry,
 } from '../../policy/cib.ts'
 import { type Fact, type Setting, settingValue } from '../../policy/models/facts.ts'
+import {
+  exitError,
+  exitNotRunning,
+  exitOk,
+  exitPromoted,
+  statusDone,
+  statusPending,
+  taskMigrateTo,
+  taskMonitor,
+  taskPromote,
+  taskStart,
+} from '../../policy/ocf.ts'
 import { promoted, stopped } from '../../policy/state.ts'
 import type { Block, Rule, Value } from '../../policy/values.ts'
 
@@ -74,7 +86,7 @@ const History$ = maker<History>(
   'cleanedUp',
 )
 
-/** spec/policy/models/status.mu:8 */
+/** spec/policy/models/status.mu:10 */
 export function valueSet(name2: string, value: Setting): Block {
   return Block$({
     rule: Known$({ kind: 'Known', holds: true }),
@@ -82,12 +94,12 @@ export function valueSet(name2: string, value: Setting): Block {
   })
 }
 
-/** spec/policy/models/status.mu:11 */
+/** spec/policy/models/status.mu:13 */
 export function clusterNodes(facts: List<Fact>): List<string> {
   return facts.items.some(f => f.kind === 'ThirdNode') ? List.of<string>('n1', 'n2', 'n3') : List.of<string>('n1', 'n2')
 }
 
-/** spec/policy/models/status.mu:14 */
+/** spec/policy/models/status.mu:16 */
 export function nodeEntries(resources: List<ResourceEntry>, facts: List<Fact>): List<NodeEntry> {
   return concat(
     new List<NodeEntry>(clusterNodes(facts).items.map(node => nodeEntry(resources, facts, node, 'cluster'))),
@@ -104,7 +116,7 @@ export function nodeEntries(resources: List<ResourceEntry>, facts: List<Fact>): 
   )
 }
 
-/** spec/policy/models/status.mu:23 */
+/** spec/policy/models/status.mu:25 */
 export function nodeEntry(resources: List<ResourceEntry>, facts: List<Fact>, node: string, kind: string): NodeEntry {
   let entry: NodeEntry = NodeEntry$({
     name: node,
@@ -194,7 +206,7 @@ export function nodeEntry(resources: List<ResourceEntry>, facts: List<Fact>, nod
     : alter(entry, { peer: status })
 }
 
-/** spec/policy/models/status.mu:75 */
+/** spec/policy/models/status.mu:77 */
 export function historiesOn(
   resources: List<ResourceEntry>,
   facts: List<Fact>,
@@ -203,7 +215,7 @@ export function historiesOn(
 ): List<History> {
   let all: SortedMap<string, List<Outcome>> = emptyMap<string, List<Outcome>>()
   for (const at2 of indices(facts).items) {
-    const it = itemAt(facts, at2, '78:11')
+    const it = itemAt(facts, at2, '80:11')
     matched: {
       if (it.kind === 'Runs') {
         const { name: name2, node: n } = it
@@ -230,7 +242,9 @@ export function historiesOn(
             all,
             name4,
             at2,
-            List.of<Outcome>(outcome(task, interval, code, leads ? 8 : idle ? 7 : usualCode(task, interval))),
+            List.of<Outcome>(
+              outcome(task, interval, code, leads ? exitPromoted : idle ? exitNotRunning : usualCode(task, interval)),
+            ),
           )
           break matched
         }
@@ -242,20 +256,20 @@ export function historiesOn(
             all,
             name5,
             at2,
-            List.of<Outcome>(alter(outcome(task2, interval2, 1, usualCode(task2, interval2)), { status })),
+            List.of<Outcome>(alter(outcome(task2, interval2, exitError, usualCode(task2, interval2)), { status })),
           )
           break matched
         }
       }
       if (it.kind === 'Migrated') {
         const { name: name6, task: task3, code: code2 } = it
-        if (node === (task3 === 'migrate_to' ? 'n1' : 'n2')) {
+        if (node === (task3 === taskMigrateTo ? 'n1' : 'n2')) {
           all = record(
             all,
             name6,
             at2,
             List.of<Outcome>(
-              alter(outcome(task3, 0, abs(code2), 0), { status: Math.min(0, code2), source: 'n1', target: 'n2' }),
+              alter(outcome(task3, 0, abs(code2), exitOk), { status: Math.min(0, code2), source: 'n1', target: 'n2' }),
             ),
           )
           break matched
@@ -271,30 +285,30 @@ export function historiesOn(
     const fits = kind === 'cluster' || r.type !== 'remote' && !among<string>(node, 'x-0', 'x-1')
     const bundled: boolean = given(
       r.parent,
-      it2 => it2 !== null ? among<string>(itemAt(resources, it2, '108:47').name, 'x-clone', 'x-master') : false,
+      it2 => it2 !== null ? among<string>(itemAt(resources, it2, '117:47').name, 'x-clone', 'x-master') : false,
     )
     const probed = !facts.items.some(
       f3 => f3.kind === 'NothingProbed' ||
         f3.kind === 'Unprobed' && same(f3, Unprobed$({ kind: 'Unprobed', name: r.name, node }))
     )
     if (size(r.members) === 0 && !has(all, r.name) && fits && probed && !bundled) {
-      all = record(all, r.name, -1, List.of<Outcome>(outcome('monitor', 0, 7, 7)))
+      all = record(all, r.name, -1, List.of<Outcome>(outcome(taskMonitor, 0, exitNotRunning, exitNotRunning)))
     }
   }
   return new List<History>(pairs(all).map(([name7, entries]) => historyOf(resources, facts, name7, node, entries)))
 }
 
-/** spec/policy/models/status.mu:117 */
+/** spec/policy/models/status.mu:126 */
 export function usualCode(task: string, interval: number): number {
-  return task === 'monitor' && interval === 0 ? 7 : 0
+  return task === taskMonitor && interval === 0 ? exitNotRunning : exitOk
 }
 
-/** spec/policy/models/status.mu:119 */
+/** spec/policy/models/status.mu:128 */
 export function outcome(task: string, interval: number, code: number, expected: number): Outcome {
   return Outcome$({
     task,
-    interval: int(1000 * interval, '122:15'),
-    status: 0,
+    interval: int(1000 * interval, '131:15'),
+    status: statusDone,
     code,
     expected,
     call: 0,
@@ -308,22 +322,22 @@ export function outcome(task: string, interval: number, code: number, expected: 
 
 /**
  * A start, perhaps a promotion, and the first result of each recurring monitor for the resulting role.
- * (spec/policy/models/status.mu:135)
+ * (spec/policy/models/status.mu:144)
  */
 export function activation(resources: List<ResourceEntry>, name2: string, leads: boolean): List<Outcome> {
   let all: List<Outcome> = new List<Outcome>(
-    List.of<string>('start', 'promote').items.filter(task => leads || task === 'start').map(
-      task => outcome(task, 0, 0, 0)
+    List.of<string>(taskStart, taskPromote).items.filter(task => leads || task === taskStart).map(
+      task => outcome(task, 0, exitOk, exitOk)
     ),
   )
-  const code: number = leads ? 8 : 0
+  const code: number = leads ? exitPromoted : exitOk
   for (const r of resources.items.filter(one => one.name === name2)) {
     const monitors = new List<Operation>(
       r.operations.items.filter(o => o.interval > 0 && o.role !== stopped && leads === (o.role === promoted)),
     )
     all = concat(
       all,
-      new List<Outcome>(monitors.items.map(o2 => outcome('monitor', div(o2.interval, 1000, '144:38'), code, code))),
+      new List<Outcome>(monitors.items.map(o2 => outcome(taskMonitor, div(o2.interval, 1000, '153:40'), code, code))),
     )
   }
   return all
@@ -331,7 +345,7 @@ export function activation(resources: List<ResourceEntry>, name2: string, leads:
 
 /**
  * Appends the operations of the fact with the index `at`, and gives them their call IDs and times.
- * (spec/policy/models/status.mu:150)
+ * (spec/policy/models/status.mu:159)
  */
 export function record(
   all: SortedMap<string, List<Outcome>>,
@@ -342,15 +356,15 @@ export function record(
   let all2: SortedMap<string, List<Outcome>> = all
   for (const entry of entries.items) {
     const earlier = get(all2, name2) ?? List.of<Outcome>()
-    const numbered = entry.status === -1
+    const numbered = entry.status === statusPending
       ? alter(entry, { call: -1, latest: false })
       : alter(entry, { call: size(earlier) + 1 })
-    all2 = put(all2, name2, append(earlier, alter(numbered, { changed: int(880 + at2, '156:64') })))
+    all2 = put(all2, name2, append(earlier, alter(numbered, { changed: int(880 + at2, '165:64') })))
   }
   return all2
 }
 
-/** spec/policy/models/status.mu:160 */
+/** spec/policy/models/status.mu:169 */
 export function historyOf(
   resources: List<ResourceEntry>,
   facts: List<Fact>,
@@ -397,7 +411,7 @@ export function historyOf(
           history = alter(history, {
             outcomes: new List<Outcome>(
               history.outcomes.items.map(
-                o => o.interval === int(1000 * interval, '181:26') && o.code !== 7
+                o => o.interval === int(1000 * interval, '190:26') && o.code !== exitNotRunning
                   ? alter(o, { parameters: change2 })
                   : o
               ),

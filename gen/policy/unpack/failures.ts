@@ -5,6 +5,7 @@ import { partialOps } from '../../../src/core/partial.ts'
 import type { RecordShape } from '../../../src/core/shape.ts'
 import { List, type Rec, type SortedMap, maker } from '../../../src/core/value.ts'
 import type { Failures, Operation, Outcome } from '../../policy/cib.ts'
+import { taskDemote, taskMonitor, taskPromote, taskStart, taskStop } from '../../policy/ocf.ts'
 import { plus } from '../../policy/scores.ts'
 import { type Work_, promoted, started, stopped, unpromoted } from '../../policy/state.ts'
 import { type Value, durationValue, emptyContext, merged, textValue } from '../../policy/values.ts'
@@ -19,7 +20,7 @@ import { type Value, durationValue, emptyContext, merged, textValue } from '../.
 const file = 'spec/policy/unpack/failures.mu'
 const { div, int, itemAt, max, sum } = partialOps(file)
 
-/** A fail count, and the time of the last failure. (spec/policy/unpack/failures.mu:113) */
+/** A fail count, and the time of the last failure. (spec/policy/unpack/failures.mu:114) */
 export type Count = Rec & { readonly count: number; readonly last: number }
 
 export const CountShape: RecordShape = {
@@ -34,7 +35,7 @@ const Count$ = maker<Count>('count', 'last')
 /**
  * Ranks on-fail values; the more severe one overrides the other, and fence is the highest. `reset` fences a remote node and
  * reconnects, `container` restarts the resource's container, and `ban` is on-fail=migrate.
- * (spec/policy/unpack/failures.mu:13)
+ * (spec/policy/unpack/failures.mu:14)
  */
 export function severity(onFail: string): number {
   if (onFail === 'ignore') return 0
@@ -51,11 +52,11 @@ export function severity(onFail: string): number {
 
 /**
  * The options of an operation. Its XML attributes override its meta-attributes, which override op_defaults.
- * (spec/policy/unpack/failures.mu:27)
+ * (spec/policy/unpack/failures.mu:28)
  */
 export function operationOptions(work: Work_, r: number, task: string, interval: number): SortedMap<string, Value> {
-  const resource = itemAt(work.resources, r, '28:18')
-  const entry = itemAt(work.cib.resources, resource.entry, '29:15')
+  const resource = itemAt(work.resources, r, '29:18')
+  const entry = itemAt(work.cib.resources, resource.entry, '30:15')
   const context = alter(emptyContext, {
     class: entry.class,
     provider: entry.provider,
@@ -72,20 +73,20 @@ export function operationOptions(work: Work_, r: number, task: string, interval:
 
 /**
  * The effective on-fail of an operation. The default is restart; for a stop it is fence, or block if fencing is disabled.
- * (spec/policy/unpack/failures.mu:45)
+ * (spec/policy/unpack/failures.mu:46)
  */
 export function onFailOf(work: Work_, r: number, task: string, interval: number): string {
   const configured = textValue(operationOptions(work, r, task, interval), 'on-fail', '')
   const fencing = work.options.fencing
-  const inherited: string = task === 'demote'
-    ? promotedMonitorOnFail(itemAt(work.resources, r, '48:66').operations)
+  const inherited: string = task === taskDemote
+    ? promotedMonitorOnFail(itemAt(work.resources, r, '49:68').operations)
     : ''
-  const forced = losesConnection(work, r, task, interval) && !itemAt(work.resources, r, '50:65').managed
+  const forced = losesConnection(work, r, task, interval) && !itemAt(work.resources, r, '51:65').managed
   const fallback = defaultOnFail(work, r, task, interval)
   if (fallback !== '' && (configured === '' && inherited === '' || configured === 'restart-container' || forced)) {
     return fallback
   }
-  if (task === 'stop') {
+  if (task === taskStop) {
     if (configured === 'ignore' || configured === 'nothing') {
       return 'ignore'
     }
@@ -98,8 +99,8 @@ export function onFailOf(work: Work_, r: number, task: string, interval: number)
     return fencing ? 'fence' : configured === 'fence' ? 'stop' : 'block'
   }
   const wanted: string = configured === '' ? inherited : configured
-  const demotes = task === 'promote' ||
-    itemAt(work.resources, r, '66:22').operations.items.some(
+  const demotes = task === taskPromote ||
+    itemAt(work.resources, r, '67:22').operations.items.some(
       o => o.name === task && o.interval === interval && o.role === promoted && interval > 0
     )
   if (wanted === 'block') return 'block'
@@ -115,34 +116,34 @@ export function onFailOf(work: Work_, r: number, task: string, interval: number)
 
 /**
  * The default on-fail for a resource in a container or a remote connection, or "" for other resources.
- * (spec/policy/unpack/failures.mu:82)
+ * (spec/policy/unpack/failures.mu:83)
  */
 export function defaultOnFail(work: Work_, r: number, task: string, interval: number): string {
-  return itemAt(work.resources, r, '83:6').container !== null
+  return itemAt(work.resources, r, '84:6').container !== null
     ? 'container'
-    : !losesConnection(work, r, task, interval) ? '' : itemAt(work.resources, r, '85:11').managed ? 'reset' : 'stop'
+    : !losesConnection(work, r, task, interval) ? '' : itemAt(work.resources, r, '86:11').managed ? 'reset' : 'stop'
 }
 
 /**
  * Whether the failure of this operation means that the connection to a remote node is lost.
- * (spec/policy/unpack/failures.mu:89)
+ * (spec/policy/unpack/failures.mu:90)
  */
 export function losesConnection(work: Work_, r: number, task: string, interval: number): boolean {
-  const h = itemAt(work.resources, r, '89:91').connects
-  if (h !== null) return itemAt(work.hosts, h, '90:14').reach === 'Remote' &&
-    task !== 'start' &&
-    (task !== 'monitor' || interval > 0)
+  const h = itemAt(work.resources, r, '90:91').connects
+  if (h !== null) return itemAt(work.hosts, h, '91:14').reach === 'Remote' &&
+    task !== taskStart &&
+    (task !== taskMonitor || interval > 0)
   return false
 }
 
 /**
  * The on-fail that a demote inherits from the recurring monitors for the promoted role: the last value that is set and is not demote.
- * It is "" if there is none. (spec/policy/unpack/failures.mu:96)
+ * It is "" if there is none. (spec/policy/unpack/failures.mu:97)
  */
 export function promotedMonitorOnFail(operations: List<Operation>): string {
   const policies = new List<string>(
     operations.items.filter(
-      o => o.name === 'monitor' &&
+      o => o.name === taskMonitor &&
         o.interval > 0 &&
         o.role === promoted &&
         textValue(o.values, 'on-fail', 'demote') !== 'demote'
@@ -151,19 +152,19 @@ export function promotedMonitorOnFail(operations: List<Operation>): string {
   return last(policies) ?? ''
 }
 
-/** The role that a resource should have after a failure. (spec/policy/unpack/failures.mu:109) */
+/** The role that a resource should have after a failure. (spec/policy/unpack/failures.mu:110) */
 export function roleAfter(task: string, onFail: string): number {
-  return onFail === 'stop' ? stopped : task === 'promote' ? unpromoted : started
+  return onFail === 'stop' ? stopped : task === taskPromote ? unpromoted : started
 }
 
 /**
  * The total fail count of a resource on a node. For an anonymous clone it covers all instances.
- * (spec/policy/unpack/failures.mu:116)
+ * (spec/policy/unpack/failures.mu:117)
  */
 export function failCountOn(work: Work_, r: number, h: number): Count {
-  const resource = itemAt(work.resources, r, '117:18')
+  const resource = itemAt(work.resources, r, '118:18')
   const matching = new List<Failures>(
-    itemAt(work.cib.nodes, h, '120:14').failures.items.filter(
+    itemAt(work.cib.nodes, h, '121:14').failures.items.filter(
       f => f.name === resource.name && (!resource.unique || f.number === resource.number)
     ),
   )
@@ -173,51 +174,51 @@ export function failCountOn(work: Work_, r: number, h: number): Count {
   }
   return Count$({
     count,
-    last: max(concat(List.of<number>(0), new List<number>(matching.items.map(f3 => f3.last ?? 0))), '125:45'),
+    last: max(concat(List.of<number>(0), new List<number>(matching.items.map(f3 => f3.last ?? 0))), '126:45'),
   })
 }
 
 /**
  * The failure-timeout in seconds, or 0 for none. A connection's reconnect_interval overrides it.
- * (spec/policy/unpack/failures.mu:129)
+ * (spec/policy/unpack/failures.mu:130)
  */
 export function failureTimeoutOf(work: Work_, r: number): number {
-  const resource = itemAt(work.resources, r, '130:18')
+  const resource = itemAt(work.resources, r, '131:18')
   const ms: number = resource.pause > 0 ? resource.pause : durationValue(resource.meta, 'failure-timeout', 0)
-  return div(int(ms + 500, '134:11'), 1000, '134:10')
+  return div(int(ms + 500, '135:11'), 1000, '135:10')
 }
 
 /**
  * Whether a resource has reached its migration-threshold on a node. Except in bundles, the failures of the resources whose container
- * it is (`contents`) count too. (spec/policy/unpack/failures.mu:139)
+ * it is (`contents`) count too. (spec/policy/unpack/failures.mu:140)
  */
 export function reachedThreshold(work: Work_, r: number, h: number): boolean {
-  const resource = itemAt(work.resources, r, '140:18')
+  const resource = itemAt(work.resources, r, '141:18')
   if (resource.threshold === 0 || resource.ignoresFailures) {
     return false
   }
   const all = resource.bundle === null ? concat(List.of<number>(r), resource.contents) : List.of<number>(r)
-  const count = sum(all.items.map(i => unexpiredFailCount(work, i, h, failureTimeoutOf(work, i)).count), '143:15')
+  const count = sum(all.items.map(i => unexpiredFailCount(work, i, h, failureTimeoutOf(work, i)).count), '144:15')
   return count > 0 && count >= resource.threshold
 }
 
 /**
  * The fail count after applying failure-timeout. A failure with on-fail=block never expires.
- * (spec/policy/unpack/failures.mu:148)
+ * (spec/policy/unpack/failures.mu:149)
  */
 export function unexpiredFailCount(work: Work_, r: number, h: number, timeout: number): Count {
   const all = failCountOn(work, r, h)
   const expired = timeout > 0 &&
     all.last > 0 &&
-    work.cib.now > int(all.last + timeout, '151:53') &&
+    work.cib.now > int(all.last + timeout, '152:53') &&
     !hasBlockingFailure(work, r, h)
   return expired ? Count$({ count: 0, last: 0 }) : all
 }
 
-/** Whether an operation with on-fail=block has failed on the node. (spec/policy/unpack/failures.mu:156) */
+/** Whether an operation with on-fail=block has failed on the node. (spec/policy/unpack/failures.mu:157) */
 export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
   const blocking = new List<Operation>(
-    itemAt(work.resources, r, '157:30').operations.items.filter(o => textValue(o.values, 'on-fail', '') === 'block'),
+    itemAt(work.resources, r, '158:30').operations.items.filter(o => textValue(o.values, 'on-fail', '') === 'block'),
   )
   return blocking.items.some(
     o2 => historyOn(work, r, h).items.some(
@@ -226,10 +227,10 @@ export function hasBlockingFailure(work: Work_, r: number, h: number): boolean {
   )
 }
 
-/** The operation history of a resource on a node, oldest first. (spec/policy/unpack/failures.mu:164) */
+/** The operation history of a resource on a node, oldest first. (spec/policy/unpack/failures.mu:165) */
 export function historyOn(work: Work_, r: number, h: number): List<Outcome> {
-  const resource = itemAt(work.resources, r, '165:18')
-  const p = itemAt(work.cib.nodes, h, '166:16').peer
+  const resource = itemAt(work.resources, r, '166:18')
+  const p = itemAt(work.cib.nodes, h, '167:16').peer
   if (p === null) return List.of<Outcome>()
   const entries = first(
     new List<List<Outcome>>(

@@ -25,6 +25,18 @@ import { List, type Rec, maker, setOf } from '../../../src/core/value.ts'
 import { ensureAction, monitorKey, taskKey } from '../../policy/actions/actions.ts'
 import { addScore } from '../../policy/assign/node-scores.ts'
 import type { History, Operation, Outcome, ResourceEntry } from '../../policy/cib.ts'
+import {
+  exitNotRunning,
+  showsHealthy,
+  statusDone,
+  statusPending,
+  taskDemote,
+  taskMigrateFrom,
+  taskMonitor,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import {
   type Resource,
@@ -62,7 +74,7 @@ import { type Block, scoreValue } from '../../policy/values.ts'
 const file = 'spec/policy/unpack/history.mu'
 const { int, itemAt, nested, replaceAt, round } = partialOps(file)
 
-/** spec/policy/unpack/history.mu:113 */
+/** spec/policy/unpack/history.mu:116 */
 export type Found = Rec & { readonly work: Work_; readonly resource: number | null }
 
 export const FoundShape: RecordShape = {
@@ -88,25 +100,25 @@ const Reading$ = maker<Reading_>('work', 'r', 'h', 'remedy', 'failure')
 
 /**
  * Reads the history of all nodes that may be running resources. Offline cluster nodes are skipped if both fencing and shutdown
- * locks are disabled. (spec/policy/unpack/history.mu:21)
+ * locks are disabled. (spec/policy/unpack/history.mu:23)
  */
 export function unpackHistory(work: Work_): Work_ {
   let work2: Work_ = work
   let unread: List<number> = new List<number>(
-    sortBy(indices(work2.cib.nodes).items, h => [scoreValue(itemAt(work2.hosts, h, '23:66').attributes, '#state', 0)]),
+    sortBy(indices(work2.cib.nodes).items, h => [scoreValue(itemAt(work2.hosts, h, '25:66').attributes, '#state', 0)]),
   )
   work2 = alter(work2, {
-    losses: new List<number>(unread.items.filter(h2 => itemAt(work2.hosts, h2, '24:49').cause !== null)),
+    losses: new List<number>(unread.items.filter(h2 => itemAt(work2.hosts, h2, '26:49').cause !== null)),
   })
   let more: boolean = true as boolean
   for (let turn = 0; more; turn++) {
-    round(turn, 1000, '27:3')
+    round(turn, 1000, '29:3')
     more = false as boolean
     for (const h3 of unread.items) {
-      const readable: boolean = (itemAt(work2.hosts, h3, '31:12').reach === 'Member'
-        ? work2.options.fencing || work2.options.shutdownLock !== null || itemAt(work2.hosts, h3, '32:77').online
+      const readable: boolean = (itemAt(work2.hosts, h3, '33:12').reach === 'Member'
+        ? work2.options.fencing || work2.options.shutdownLock !== null || itemAt(work2.hosts, h3, '34:77').online
         : isHistoryReadable(work2, h3)) as boolean
-      if (readable && itemAt(work2.cib.nodes, h3, '34:23').peer !== null) {
+      if (readable && itemAt(work2.cib.nodes, h3, '36:23').peer !== null) {
         work2 = unpackNodeHistory(work2, h3)
         unread = new List<number>(unread.items.filter(o => o !== h3))
         more = true as boolean
@@ -117,7 +129,7 @@ export function unpackHistory(work: Work_): Work_ {
     for (const h4 of unread.items) {
       work2 = unpackNodeHistory(work2, h4)
     }
-    unread = new List<number>(unread.items.filter(h5 => itemAt(work2.cib.nodes, h5, '43:40').peer === null))
+    unread = new List<number>(unread.items.filter(h5 => itemAt(work2.cib.nodes, h5, '45:40').peer === null))
   }
   for (const c of work2.broken.items) {
     work2 = stopContainer(work2, c)
@@ -126,19 +138,19 @@ export function unpackHistory(work: Work_): Work_ {
   return work2
 }
 
-/** Schedules a stop of a container on its current node. (spec/policy/unpack/history.mu:51) */
+/** Schedules a stop of a container on its current node. (spec/policy/unpack/history.mu:53) */
 export function stopContainer(work: Work_, container: number): Work_ {
   const h = activeNodeOf(work, container)
   if (h !== null) return ensureAction(work, container, taskKey('Stop'), h, false).work
   return work
 }
 
-/** spec/policy/unpack/history.mu:56 */
+/** spec/policy/unpack/history.mu:58 */
 export function unpackNodeHistory(given2: Work_, h: number): Work_ {
-  const p = itemAt(given2.cib.nodes, h, '56:77').peer
+  const p = itemAt(given2.cib.nodes, h, '58:77').peer
   if (p === null) return given2
   return unpackResourceHistories(
-    itemAt(given2.hosts, h, '60:10').reach === 'Member'
+    itemAt(given2.hosts, h, '62:10').reach === 'Member'
       ? given2
       : unpackRemoteAttributes(updateFromConnection(given2, h), h),
     h,
@@ -148,25 +160,25 @@ export function unpackNodeHistory(given2: Work_, h: number): Work_ {
 
 /**
  * Reads all resource histories of one node. Those with only a negative probe take a fast path (see `markProbedStopped`).
- * (spec/policy/unpack/history.mu:67)
+ * (spec/policy/unpack/history.mu:69)
  */
 export function unpackResourceHistories(work: Work_, h: number, histories: List<History>): Work_ {
   let work2: Work_ = work
   let absent: List<number> = List.of<number>()
-  const failing = setOf<string>(itemAt(work2.cib.nodes, h, '69:35').failures.items.map(f => f.name))
+  const failing = setOf<string>(itemAt(work2.cib.nodes, h, '71:35').failures.items.map(f => f.name))
   for (const history of histories.items) {
     const named = allNamed(work2, history.name)
     if (size(named) === 1 &&
       isNegativeProbe(history.outcomes) &&
       !has(failing, history.name) &&
-      allowsFastPath(itemAt(work2.resources, itemAt(named, 0, '75:41'), '75:26'), history)) {
-      absent = append(absent, itemAt(named, 0, '76:32'))
+      allowsFastPath(itemAt(work2.resources, itemAt(named, 0, '77:41'), '77:26'), history)) {
+      absent = append(absent, itemAt(named, 0, '78:32'))
     } else if (size(history.outcomes) !== 0) {
       work2 = unpackResourceHistory(work2, h, history)
     }
   }
   work2 = alter(work2, {
-    hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '81:3'), { absent: toSet(absent) }), '81:3'),
+    hosts: replaceAt(work2.hosts, h, alter(itemAt(work2.hosts, h, '83:3'), { absent: toSet(absent) }), '83:3'),
   })
   work2 = linkRemovedGuests(work2)
   return work2
@@ -174,15 +186,16 @@ export function unpackResourceHistories(work: Work_, h: number, histories: List<
 
 /**
  * Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
- * (spec/policy/unpack/history.mu:86)
+ * (spec/policy/unpack/history.mu:88)
  */
 export function isNegativeProbe(entries: List<Outcome>): boolean {
-  return size(entries) === 1 && entries.items.every(o => isProbe(o) && o.status === 0 && o.code === 7 && !o.latest)
+  return size(entries) === 1 &&
+    entries.items.every(o => isProbe(o) && o.status === statusDone && o.code === exitNotRunning && !o.latest)
 }
 
 /**
  * Whether a negative probe would change nothing about a resource except to mark it as probed.
- * (spec/policy/unpack/history.mu:90)
+ * (spec/policy/unpack/history.mu:93)
  */
 export function allowsFastPath(resource: Resource, history: History): boolean {
   return resource.sort === 'Primitive' &&
@@ -194,10 +207,10 @@ export function allowsFastPath(resource: Resource, history: History): boolean {
     size(resource.contents) === 0
 }
 
-/** Marks the resources of the fast path as probed, in one pass. (spec/policy/unpack/history.mu:100) */
+/** Marks the resources of the fast path as probed, in one pass. (spec/policy/unpack/history.mu:103) */
 export function markProbedStopped(given2: Work_): Work_ {
   const nodes = setOf<number>(
-    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '101:55').absent) !== 0),
+    indices(given2.hosts).items.filter(h => size(itemAt(given2.hosts, h, '104:55').absent) !== 0),
   )
   if (size(nodes) === 0) {
     return given2
@@ -205,10 +218,10 @@ export function markProbedStopped(given2: Work_): Work_ {
   return alter(given2, {
     resources: new List<Resource>(
       indices(given2.resources).items.map(
-        r => alter(itemAt(given2.resources, r, '105:7'), {
+        r => alter(itemAt(given2.resources, r, '108:7'), {
           probed: union(
-            itemAt(given2.resources, r, '106:17').probed,
-            only(nodes, h2 => has(itemAt(given2.hosts, h2, '106:75').absent, r)),
+            itemAt(given2.resources, r, '109:17').probed,
+            only(nodes, h2 => has(itemAt(given2.hosts, h2, '109:75').absent, r)),
           ),
         })
       ),
@@ -218,7 +231,7 @@ export function markProbedStopped(given2: Work_): Work_ {
 
 /**
  * Reads one resource's history on a node, and creates an orphan if no resource matches it.
- * (spec/policy/unpack/history.mu:116)
+ * (spec/policy/unpack/history.mu:119)
  */
 export function unpackResourceHistory(given2: Work_, h: number, history: History): Work_ {
   const found = findResource(given2, h, history)
@@ -230,23 +243,23 @@ export function unpackResourceHistory(given2: Work_, h: number, history: History
 
 /**
  * The resource that a history belongs to. An instance of an anonymous clone is chosen by node, not by number.
- * (spec/policy/unpack/history.mu:129)
+ * (spec/policy/unpack/history.mu:132)
  */
 export function findResource(work: Work_, h: number, history: History): Found {
   const named = new List<number>(
-    allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '130:62').members) === 0),
+    allNamed(work, history.name).items.filter(r => size(itemAt(work.resources, r, '133:62').members) === 0),
   )
-  const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '131:53').unique)))
+  const anonymous = first(new List<number>(named.items.filter(r2 => !itemAt(work.resources, r2, '134:53').unique)))
   if (anonymous !== null) return recordHistoryNumber(
     given(
-      itemAt(work.resources, anonymous, '135:15').bundle,
+      itemAt(work.resources, anonymous, '138:15').bundle,
       it =>
         it !== null
           ? Found$({
               work,
               resource: first(
                 new List<number>(
-                  itemAt(work.resources, it, '139:57').replicas.items.filter(p => p.host === h).map(
+                  itemAt(work.resources, it, '142:57').replicas.items.filter(p => p.host === h).map(
                     p => p.instance ?? anonymous
                   ),
                 ),
@@ -259,35 +272,35 @@ export function findResource(work: Work_, h: number, history: History): Found {
   return Found$({
     work,
     resource: first(
-      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '146:74').number === history.number)),
+      new List<number>(named.items.filter(r3 => itemAt(work.resources, r3, '149:74').number === history.number)),
     ),
   })
 }
 
 /**
  * Records the instance number that history uses, if it differs from the instance's own.
- * (spec/policy/unpack/history.mu:151)
+ * (spec/policy/unpack/history.mu:154)
  */
 export function recordHistoryNumber(given2: Found, history: History): Found {
   let work: Work_ = given2.work
   const r = given2.resource
   matched: {
     if (r !== null) {
-      if (itemAt(work.resources, r, '153:36').number !== history.number) {
+      if (itemAt(work.resources, r, '156:36').number !== history.number) {
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '154:5'), { renamed: true }),
-            '154:5',
+            alter(itemAt(work.resources, r, '157:5'), { renamed: true }),
+            '157:5',
           ),
         })
         work = alter(work, {
           resources: replaceAt(
             work.resources,
             r,
-            alter(itemAt(work.resources, r, '155:5'), { alias: history.number }),
-            '155:5',
+            alter(itemAt(work.resources, r, '158:5'), { alias: history.number }),
+            '158:5',
           ),
         })
         break matched
@@ -304,41 +317,41 @@ export function recordHistoryNumber(given2: Found, history: History): Found {
  * Chooses the primitive of an anonymous clone for a history on node `h`: from the instance that is already active there, or else
  * from the first inactive instance, or else from a new orphan instance. An orphan is also used for a second copy on one node, and
  * may be used on an offline or unclean node if the resource needs no fencing, so that the configured instance can start elsewhere.
- * (spec/policy/unpack/history.mu:163)
+ * (spec/policy/unpack/history.mu:166)
  */
 export function findAnonymousInstance(given2: Work_, clone: number, h: number, name2: string): Found {
   let inactive: number | null = null as number | null
   let here: number | null = null as number | null
   let isSecondCopy: boolean = false as boolean
-  for (const i of itemAt(given2.resources, clone, '167:12').members.items) {
-    if (here === null && !canSkipInstance(itemAt(given2.resources, i, '168:45'), h, inactive !== null)) {
+  for (const i of itemAt(given2.resources, clone, '170:12').members.items) {
+    if (here === null && !canSkipInstance(itemAt(given2.resources, i, '171:45'), h, inactive !== null)) {
       const r = memberNamed(given2, i, name2)
       const at2 = activeOrPendingNodes(given2, i)
       if (size(at2) !== 0) {
-        if (itemAt(at2, 0, '172:12') === h) {
-          if (size(itemAt(given2.resources, r, '173:14').active) === 0) {
+        if (itemAt(at2, 0, '175:12') === h) {
+          if (size(itemAt(given2.resources, r, '176:14').active) === 0) {
             here = r
           } else {
             isSecondCopy = true as boolean
           }
         }
-      } else if (!isSecondCopy && inactive === null && !itemAt(given2.resources, i, '175:63').blocked) {
-        if ((itemAt(given2.resources, r, '176:12').pendingAt ?? h) === h) {
+      } else if (!isSecondCopy && inactive === null && !itemAt(given2.resources, i, '178:63').blocked) {
+        if ((itemAt(given2.resources, r, '179:12').pendingAt ?? h) === h) {
           inactive = r
         }
       }
     }
   }
   const chosen: number | null = (here === null && !isSecondCopy ? inactive : here) as number | null
-  const node = itemAt(given2.hosts, h, '181:14')
+  const node = itemAt(given2.hosts, h, '184:14')
   const needsOrphan: boolean = chosen !== null
-    ? itemAt(given2.resources, chosen, '184:7').needs !== 'Fencing' &&
+    ? itemAt(given2.resources, chosen, '187:7').needs !== 'Fencing' &&
         (!node.online || node.unclean) &&
         node.reach !== 'Guest' &&
         size(
           new List<number>(
-            itemAt(given2.resources, clone, '187:30').members.items.filter(
-              i2 => !itemAt(given2.resources, i2, '187:71').removed
+            itemAt(given2.resources, clone, '190:30').members.items.filter(
+              i2 => !itemAt(given2.resources, i2, '190:71').removed
             ),
           ),
         ) !==
@@ -348,43 +361,43 @@ export function findAnonymousInstance(given2: Work_, clone: number, h: number, n
     return Found$({ work: given2, resource: chosen })
   }
   const entry = itemAt(
-    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '192:35').entry, '192:15').members,
+    itemAt(given2.cib.resources, itemAt(given2.resources, clone, '195:35').entry, '195:15').members,
     0,
-    '192:15',
+    '195:15',
   )
   const made = size(given2.resources)
-  const work = unpackResource(given2, entry, clone, size(itemAt(given2.resources, clone, '194:66').members), true)
+  const work = unpackResource(given2, entry, clone, size(itemAt(given2.resources, clone, '197:66').members), true)
   return Found$({ work, resource: memberNamed(work, made, name2) })
 }
 
 /**
  * Whether `findAnonymousInstance` can skip a primitive instance: it is active elsewhere, or it is inactive and an inactive one was
- * already `found`. (spec/policy/unpack/history.mu:200)
+ * already `found`. (spec/policy/unpack/history.mu:203)
  */
 export function canSkipInstance(instance: Resource, h: number, found: boolean): boolean {
   return size(instance.members) === 0 &&
-    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '202:81') !== h)
+    (size(instance.active) === 0 ? found && instance.pendingAt === null : itemAt(instance.active, 0, '205:81') !== h)
 }
 
-/** spec/policy/unpack/history.mu:204 */
+/** spec/policy/unpack/history.mu:207 */
 export function memberNamed(work: Work_, r: number, name2: string): number {
-  return size(itemAt(work.resources, r, '205:6').members) === 0
+  return size(itemAt(work.resources, r, '208:6').members) === 0
     ? r
     : first(
         new List<number>(
-          itemAt(work.resources, r, '206:26').members.items.filter(
-            m => itemAt(work.resources, m, '206:58').name === name2
+          itemAt(work.resources, r, '209:26').members.items.filter(
+            m => itemAt(work.resources, m, '209:58').name === name2
           ),
         ),
       ) ??
         r
 }
 
-/** The nodes on which a resource is active or has a pending operation. (spec/policy/unpack/history.mu:209) */
+/** The nodes on which a resource is active or has a pending operation. (spec/policy/unpack/history.mu:212) */
 export function activeOrPendingNodes(work: Work_, r: number): List<number> {
   return nested(
     () => {
-      const resource = itemAt(work.resources, r, '210:18')
+      const resource = itemAt(work.resources, r, '213:18')
       if (size(resource.members) === 0) {
         const h = resource.pendingAt
         if (h !== null) {
@@ -402,16 +415,16 @@ export function activeOrPendingNodes(work: Work_, r: number): List<number> {
       }
       return all
     },
-    '209:1',
+    '212:1',
   )
 }
 
 /**
  * Creates an orphan for a history that matches no configured resource. It is banned everywhere, or left unmanaged if
- * stop-orphan-resources is false. (spec/policy/unpack/history.mu:224)
+ * stop-orphan-resources is false. (spec/policy/unpack/history.mu:227)
  */
 export function createOrphan(given2: Work_, history: History): Found {
-  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '225:49').members) !== 0)) {
+  if (allNamed(given2, history.name).items.some(r => size(itemAt(given2.resources, r, '228:49').members) !== 0)) {
     return Found$({ work: given2, resource: null })
   }
   let work: Work_ = given2
@@ -434,17 +447,17 @@ export function createOrphan(given2: Work_, history: History): Found {
   work = alter(work, { cib: alter(work.cib, { resources: append(work.cib.resources, entry) }) })
   const r2 = size(work.resources)
   work = unpackResource(work, size(work.cib.resources) - 1, null, history.number, true)
-  const h = itemAt(work.resources, r2, '245:6').connects
+  const h = itemAt(work.resources, r2, '248:6').connects
   if (h !== null) {
     work = alter(work, {
-      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '245:48'), { shutdown: true }), '245:48'),
+      hosts: replaceAt(work.hosts, h, alter(itemAt(work.hosts, h, '248:48'), { shutdown: true }), '248:48'),
     })
   } else {}
   if (work.options.stopRemoved) {
     work = addScore(work, r2, null, negate(infinity), 'it is not configured any more')
   } else {
     work = alter(work, {
-      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '249:5'), { managed: false }), '249:5'),
+      resources: replaceAt(work.resources, r2, alter(itemAt(work.resources, r2, '252:5'), { managed: false }), '252:5'),
     })
   }
   return Found$({ work, resource: r2 })
@@ -452,13 +465,13 @@ export function createOrphan(given2: Work_, history: History): Found {
 
 /**
  * Replays a resource's operations on one node and applies the result. The resource keeps its highest role across all nodes.
- * (spec/policy/unpack/history.mu:255)
+ * (spec/policy/unpack/history.mu:258)
  */
 export function replayHistory(work: Work_, r: number, h: number, history: History): Work_ {
   let work2: Work_ = work
-  const before2 = itemAt(work2.resources, r, '256:16').role
+  const before2 = itemAt(work2.resources, r, '259:16').role
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '257:3'), { role: unknown_ }), '257:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '260:3'), { role: unknown_ }), '260:3'),
   })
   let replay: Reading_ = Reading$({ work: work2, r, h, remedy: 'ignore', failure: null })
   for (const o of history.outcomes.items) {
@@ -466,20 +479,20 @@ export function replayHistory(work: Work_, r: number, h: number, history: Histor
   }
   work2 = recordActiveMonitors(replay.work, r, h, history.outcomes)
   work2 = applyResourceState(work2, r, h, replay.remedy)
-  const target = itemAt(work2.resources, r, '262:16').target
-  const next = itemAt(work2.resources, r, '263:14').next
+  const target = itemAt(work2.resources, r, '265:16').target
+  const next = itemAt(work2.resources, r, '266:14').next
   if (target !== unknown_ && (next === unknown_ || target < next)) {
     work2 = alter(work2, {
-      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '265:5'), { next: target }), '265:5'),
+      resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '268:5'), { next: target }), '268:5'),
     })
   }
-  if (before2 > itemAt(work2.resources, r, '267:15').role) {
+  if (before2 > itemAt(work2.resources, r, '270:15').role) {
     work2 = alter(work2, {
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '267:40'), { role: before2 }),
-        '267:40',
+        alter(itemAt(work2.resources, r, '270:40'), { role: before2 }),
+        '270:40',
       ),
     })
   }
@@ -488,17 +501,21 @@ export function replayHistory(work: Work_, r: number, h: number, history: Histor
 
 /**
  * Creates optional actions for the recurring monitors that have been running since the last start.
- * (spec/policy/unpack/history.mu:271)
+ * (spec/policy/unpack/history.mu:274)
  */
 export function recordActiveMonitors(work: Work_, r: number, h: number, entries: List<Outcome>): Work_ {
   let work2: Work_ = work
-  if (!itemAt(work2.hosts, h, '272:10').online) {
+  if (!itemAt(work2.hosts, h, '275:10').online) {
     return work2
   }
   const since = lastStartIndex(entries)
   for (const i of indices(entries).items) {
-    const o = itemAt(entries, i, '275:13')
-    if (i >= since && o.interval > 0 && o.status !== -1 && o.task === 'monitor' && !isCancelled(entries, o)) {
+    const o = itemAt(entries, i, '278:13')
+    if (i >= since &&
+      o.interval > 0 &&
+      o.status !== statusPending &&
+      o.task === taskMonitor &&
+      !isCancelled(entries, o)) {
       work2 = ensureAction(work2, r, monitorKey(o.interval), h, true).work
     }
   }
@@ -507,7 +524,7 @@ export function recordActiveMonitors(work: Work_, r: number, h: number, entries:
 
 /**
  * Whether a recurring operation is recorded as cancelled (execution status 1), without a later result.
- * (spec/policy/unpack/history.mu:283)
+ * (spec/policy/unpack/history.mu:290)
  */
 export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
   return o.interval > 0 &&
@@ -519,7 +536,7 @@ export function isCancelled(entries: List<Outcome>, o: Outcome): boolean {
 
 /**
  * The index at which the history of the current run begins. Without a recorded start, a promotion, demotion or successful
- * monitor implies one. (spec/policy/unpack/history.mu:288)
+ * monitor implies one. (spec/policy/unpack/history.mu:295)
  */
 export function lastStartIndex(entries: List<Outcome>): number {
   let stop: number = -1
@@ -527,45 +544,45 @@ export function lastStartIndex(entries: List<Outcome>): number {
   let monitor: number = -1
   let change: number = -1
   for (const i of indices(entries).items) {
-    const o = itemAt(entries, i, '294:13')
-    if (o.task === 'stop' && o.status === 0) {
+    const o = itemAt(entries, i, '301:13')
+    if (o.task === taskStop && o.status === statusDone) {
       stop = i
-    } else if (o.task === 'start' || o.task === 'migrate_from') {
+    } else if (o.task === taskStart || o.task === taskMigrateFrom) {
       start = i
-    } else if (monitor <= stop && o.task === 'monitor') {
-      if (o.code === 0 || o.code === 8) {
+    } else if (monitor <= stop && o.task === taskMonitor) {
+      if (showsHealthy(o.code)) {
         monitor = i
       }
-    } else if (o.task === 'promote' || o.task === 'demote') {
+    } else if (o.task === taskPromote || o.task === taskDemote) {
       change = i
     }
   }
   const begin: number = start !== -1 ? start : change !== -1 ? change : monitor
-  return begin < stop ? Math.max(begin, int(stop + 1, '306:42')) : begin
+  return begin < stop ? Math.max(begin, int(stop + 1, '313:42')) : begin
 }
 
 /**
  * Applies the result of a node's history: records where the resource is probed and active, and schedules recovery by `onFail`.
- * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:311)
+ * On an unclean node, fencing replaces that recovery. (spec/policy/unpack/history.mu:318)
  */
 export function applyResourceState(work: Work_, r: number, h: number, onFail: string): Work_ {
   let work2: Work_ = work
-  const node = itemAt(work2.hosts, h, '312:14')
-  const isActive = itemAt(work2.resources, r, '313:18').role > stopped
-  if (itemAt(work2.resources, r, '314:6').role !== unknown_) {
+  const node = itemAt(work2.hosts, h, '319:14')
+  const isActive = itemAt(work2.resources, r, '320:18').role > stopped
+  if (itemAt(work2.resources, r, '321:6').role !== unknown_) {
     work2 = markProbed(work2, r, h)
   }
-  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '315:64').managed) {
+  if (isActive && !node.online && !node.maintenance && itemAt(work2.resources, r, '322:64').managed) {
     work2 = recoverFromOfflineNode(work2, r, h)
   }
-  const recovery: string = itemAt(work2.hosts, h, '318:21').unclean ? 'ignore' : onFail
+  const recovery: string = itemAt(work2.hosts, h, '325:21').unclean ? 'ignore' : onFail
   work2 = applyOnFail(work2, r, h, recovery, isActive)
-  const n = itemAt(work2.resources, r, '320:6').connects
+  const n = itemAt(work2.resources, r, '327:6').connects
   matched: {
     if (n !== null) {
-      if (itemAt(work2.resources, r, '320:50').failed && itemAt(work2.hosts, n, '320:79').unclean) {
+      if (itemAt(work2.resources, r, '327:50').failed && itemAt(work2.hosts, n, '327:79').unclean) {
         work2 = alter(work2, {
-          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '321:5'), { heard: true }), '321:5'),
+          hosts: replaceAt(work2.hosts, n, alter(itemAt(work2.hosts, n, '328:5'), { heard: true }), '328:5'),
         })
         break matched
       }
@@ -578,47 +595,47 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
     work2 = markActive(onFail === 'ignore' ? addNodePriority(work2, r, h) : work2, r, h)
     if (recovery !== 'ignore') {
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '326:7'), { failed: true }), '326:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '333:7'), { failed: true }), '333:7'),
       })
       if (recovery !== 'demote' && recovery !== 'block') {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '327:57'), { stops: true }),
-            '327:57',
+            alter(itemAt(work2.resources, r, '334:57'), { stops: true }),
+            '334:57',
           ),
         })
       }
     }
   } else {
-    for (const a of itemAt(work2.acts, r, '330:14').items) {
-      if (itemAt(work2.actions, a, '331:10').task === 'Stop' && itemAt(work2.actions, a, '331:43').host === h) {
+    for (const a of itemAt(work2.acts, r, '337:14').items) {
+      if (itemAt(work2.actions, a, '338:10').task === 'Stop' && itemAt(work2.actions, a, '338:43').host === h) {
         work2 = alter(work2, {
-          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '332:9'), { optional: true }), '332:9'),
+          actions: replaceAt(work2.actions, a, alter(itemAt(work2.actions, a, '339:9'), { optional: true }), '339:9'),
         })
       }
     }
-    if (itemAt(work2.resources, r, '335:8').alias !== null && itemAt(work2.resources, r, '335:44').number !== null) {
+    if (itemAt(work2.resources, r, '342:8').alias !== null && itemAt(work2.resources, r, '342:44').number !== null) {
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '336:7'), { renamed: false }),
-          '336:7',
+          alter(itemAt(work2.resources, r, '343:7'), { renamed: false }),
+          '343:7',
         ),
       })
       work2 = alter(work2, {
-        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '337:7'), { alias: null }), '337:7'),
+        resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '344:7'), { alias: null }), '344:7'),
       })
     }
   }
   work2 = given(
-    itemAt(work2.resources, r, '340:17').migration,
+    itemAt(work2.resources, r, '347:17').migration,
     it =>
       it !== null && (it.source === h &&
-        itemAt(work2.resources, r, '341:37').role === stopped &&
-        size(itemAt(work2.resources, r, '341:75').active) !== 0)
+        itemAt(work2.resources, r, '348:37').role === stopped &&
+        size(itemAt(work2.resources, r, '348:75').active) !== 0)
         ? setRole(work2, r, started)
         : work2,
   )
@@ -627,49 +644,49 @@ export function applyResourceState(work: Work_, r: number, h: number, onFail: st
 
 /**
  * Adds a resource's priority, plus 1 if it is promoted, to its node's total for priority-fencing-delay. A guest's resources
- * count for the node of its container. (spec/policy/unpack/history.mu:349)
+ * count for the node of its container. (spec/policy/unpack/history.mu:356)
  */
 export function addNodePriority(work: Work_, r: number, h: number): Work_ {
   let work2: Work_ = work
-  const resource = itemAt(work2.resources, r, '350:18')
+  const resource = itemAt(work2.resources, r, '357:18')
   if (resource.priority === 0) {
     return work2
   }
   const nodes = given(
     containerOf(work2, h),
-    it => it !== null ? itemAt(work2.resources, it, '353:16').active : List.of<number>(h),
+    it => it !== null ? itemAt(work2.resources, it, '360:16').active : List.of<number>(h),
   )
   for (const n of nodes.items) {
     work2 = alter(work2, {
       hosts: replaceAt(
         work2.hosts,
         n,
-        alter(itemAt(work2.hosts, n, '357:5'), {
+        alter(itemAt(work2.hosts, n, '364:5'), {
           importance: int(
-            int(itemAt(work2.hosts, n, '357:31').importance + resource.priority, '357:31') +
+            int(itemAt(work2.hosts, n, '364:31').importance + resource.priority, '364:31') +
               (resource.role === promoted ? 1 : 0),
-            '357:31',
+            '364:31',
           ),
         }),
-        '357:5',
+        '364:5',
       ),
     })
   }
   return work2
 }
 
-/** spec/policy/unpack/history.mu:361 */
+/** spec/policy/unpack/history.mu:368 */
 export function setRole(work: Work_, r: number, role: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '361:61'), { role }), '361:61'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '368:61'), { role }), '368:61'),
   })
   return work2
 }
 
 /**
  * Marks a resource as probed on a node. For an anonymous instance, its ancestors are marked too.
- * (spec/policy/unpack/history.mu:364)
+ * (spec/policy/unpack/history.mu:371)
  */
 export function markProbed(work: Work_, r: number, h: number): Work_ {
   return nested(
@@ -679,18 +696,18 @@ export function markProbed(work: Work_, r: number, h: number): Work_ {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '365:3'), {
-            probed: union(itemAt(work2.resources, r, '365:31').probed, setOf<number>([h])),
+          alter(itemAt(work2.resources, r, '372:3'), {
+            probed: union(itemAt(work2.resources, r, '372:31').probed, setOf<number>([h])),
           }),
-          '365:3',
+          '372:3',
         ),
       })
       work2 = given(
-        itemAt(work2.resources, r, '366:17').parent,
-        it => it !== null && !itemAt(work2.resources, r, '367:23').unique ? markProbed(work2, it, h) : work2,
+        itemAt(work2.resources, r, '373:17').parent,
+        it => it !== null && !itemAt(work2.resources, r, '374:23').unique ? markProbed(work2, it, h) : work2,
       )
       return work2
     },
-    '364:1',
+    '371:1',
   )
 }

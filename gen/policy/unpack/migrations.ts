@@ -5,6 +5,17 @@ import { partialOps } from '../../../src/core/partial.ts'
 import { List, maker, same } from '../../../src/core/value.ts'
 import { addScore, banEverywhere } from '../../policy/assign/node-scores.ts'
 import type { Outcome } from '../../policy/cib.ts'
+import {
+  exitNotRunning,
+  exitOk,
+  statusDone,
+  statusPending,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import { type Migration, type Resource, type Work_, started, stopped } from '../../policy/state.ts'
 import { historyOn } from '../../policy/unpack/failures.ts'
@@ -20,14 +31,14 @@ const { itemAt, nested, replaceAt, round } = partialOps(file)
 
 const Migration$ = maker<Migration>('source', 'target')
 
-/** spec/policy/unpack/migrations.mu:11 */
+/** spec/policy/unpack/migrations.mu:13 */
 export function nodeNamed(work: Work_, name2: string | null): number | null {
-  return first(new List<number>(indices(work.hosts).items.filter(h => itemAt(work.hosts, h, '12:52').name === name2)))
+  return first(new List<number>(indices(work.hosts).items.filter(h => itemAt(work.hosts, h, '14:52').name === name2)))
 }
 
 /**
  * Whether `a` happened after `b`: by call ID on the same node, and otherwise by timestamp. A pending one (call ID -1) is the newest.
- * (spec/policy/unpack/migrations.mu:15)
+ * (spec/policy/unpack/migrations.mu:17)
  */
 export function isNewer(a: Outcome, b: Outcome, sameNode: boolean): boolean {
   if (a.call < 0 && b.call < 0) {
@@ -44,30 +55,30 @@ export function isNewer(a: Outcome, b: Outcome, sameNode: boolean): boolean {
 
 /**
  * Whether node `h` has a start, stop or migration that is newer than the operation `than` of node `from`.
- * (spec/policy/unpack/migrations.mu:23)
+ * (spec/policy/unpack/migrations.mu:25)
  */
 export function movedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
   return historyOn(work, r, h).items.some(
     o => !same(o, than) &&
-      (o.task === 'start' || o.task === 'stop' || o.task === 'migrate_to' || o.task === 'migrate_from') &&
+      (o.task === taskStart || o.task === taskStop || o.task === taskMigrateTo || o.task === taskMigrateFrom) &&
       isNewer(o, than, h === from2)
   )
 }
 
 /**
  * Whether a monitor on `h` found the resource stopped after the operation `than` of node `from`.
- * (spec/policy/unpack/migrations.mu:30)
+ * (spec/policy/unpack/migrations.mu:32)
  */
 export function stoppedAfter(work: Work_, r: number, h: number, than: Outcome, from2: number): boolean {
   return historyOn(work, r, h).items.some(
-    o => o.task === 'monitor' && o.code === 7 && o.status === 0 && isNewer(o, than, h === from2)
+    o => o.task === taskMonitor && o.code === exitNotRunning && o.status === statusDone && isNewer(o, than, h === from2)
   )
 }
 
 /**
  * Interprets a successful migrate_to on `h`, unless newer operations supersede it. If migrate_from succeeded, the migration is
  * dangling: the source must still be stopped. If it is pending or absent, the migration is partial. If it failed, the resource
- * may be active on both nodes. (spec/policy/unpack/migrations.mu:37)
+ * may be active on both nodes. (spec/policy/unpack/migrations.mu:39)
  */
 export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): Work_ {
   let work2: Work_ = work
@@ -77,7 +88,7 @@ export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): 
   }
   const t = target ?? 0
   const arrival = first(
-    new List<Outcome>(historyOn(work2, r, t).items.filter(a => a.task === 'migrate_from' && a.source === o.source)),
+    new List<Outcome>(historyOn(work2, r, t).items.filter(a => a.task === taskMigrateFrom && a.source === o.source)),
   )
   const newerOnSource = movedAfter(work2, r, h, o, h)
   if (arrival !== null && newerOnSource) {
@@ -91,23 +102,23 @@ export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): 
   }
   matched: {
     if (arrival !== null) {
-      if (arrival.status === 0 && arrival.code === 0) {
+      if (arrival.status === statusDone && arrival.code === exitOk) {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '50:7'), { role: stopped }),
-            '50:7',
+            alter(itemAt(work2.resources, r, '52:7'), { role: stopped }),
+            '52:7',
           ),
         })
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '51:7'), {
-              dangling: append(itemAt(work2.resources, r, '51:44').dangling, h),
+            alter(itemAt(work2.resources, r, '53:7'), {
+              dangling: append(itemAt(work2.resources, r, '53:44').dangling, h),
             }),
-            '51:7',
+            '53:7',
           ),
         })
         return work2
@@ -119,31 +130,31 @@ export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): 
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '54:10'), { role: started }),
-          '54:10',
+          alter(itemAt(work2.resources, r, '56:10'), { role: started }),
+          '56:10',
         ),
       })
       break matched
     }
   }
-  const activeOnTarget = !newerOnTarget && itemAt(work2.hosts, t, '56:46').online
-  const failed: boolean = arrival !== null ? arrival.status !== -1 : false
+  const activeOnTarget = !newerOnTarget && itemAt(work2.hosts, t, '58:46').online
+  const failed: boolean = arrival !== null ? arrival.status !== statusPending : false
   if (failed) {
     work2 = activeOnTarget ? markActive(work2, r, t) : markMigrationFailed(work2, r)
     return work2
   }
-  if (itemAt(work2.hosts, t, '65:6').online && size(historyOn(work2, r, t)) === 0) {
+  if (itemAt(work2.hosts, t, '67:6').online && size(historyOn(work2, r, t)) === 0) {
     return work2
   }
   if (activeOnTarget) {
     work2 = markActive(work2, r, t)
-    if (itemAt(work2.hosts, h, '68:8').online) {
+    if (itemAt(work2.hosts, h, '70:8').online) {
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '68:31'), { migration: Migration$({ source: h, target: t }) }),
-          '68:31',
+          alter(itemAt(work2.resources, r, '70:31'), { migration: Migration$({ source: h, target: t }) }),
+          '70:31',
         ),
       })
     }
@@ -155,45 +166,45 @@ export function unpackMigration(work: Work_, r: number, h: number, o: Outcome): 
 
 /**
  * Marks a resource as failed and unmigratable, so that it is recovered by a stop and a start.
- * (spec/policy/unpack/migrations.mu:75)
+ * (spec/policy/unpack/migrations.mu:77)
  */
 export function markMigrationFailed(work: Work_, r: number): Work_ {
   let work2: Work_ = work
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '76:3'), { failed: true }), '76:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '78:3'), { failed: true }), '78:3'),
   })
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '77:3'), { stops: true }), '77:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '79:3'), { stops: true }), '79:3'),
   })
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '78:3'), { migratable: false }), '78:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '80:3'), { migratable: false }), '80:3'),
   })
   return work2
 }
 
 /**
  * Interprets a failed migrate_to or migrate_from on `h`. The resource counts as active on the other node too, if that is online
- * and has history for it, none of it newer. (spec/policy/unpack/migrations.mu:83)
+ * and has history for it, none of it newer. (spec/policy/unpack/migrations.mu:85)
  */
 export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outcome): Work_ {
   let work2: Work_ = work
-  const onSource = o.task === 'migrate_to'
+  const onSource = o.task === taskMigrateTo
   const found = nodeNamed(work2, onSource ? o.target : o.source)
   if (found === null) {
     return work2
   }
   const other = found ?? 0
   work2 = alter(work2, {
-    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '88:3'), { role: started }), '88:3'),
+    resources: replaceAt(work2.resources, r, alter(itemAt(work2.resources, r, '90:3'), { role: started }), '90:3'),
   })
   const history = historyOn(work2, r, other)
   const matching = first(
     new List<Outcome>(
       history.items.filter(
-        a => a.task === (onSource ? 'migrate_from' : 'migrate_to') &&
+        a => a.task === (onSource ? taskMigrateFrom : taskMigrateTo) &&
           a.source === o.source &&
-          a.code === 0 &&
-          a.status === 0
+          a.code === exitOk &&
+          a.status === statusDone
       ),
     ),
   )
@@ -201,7 +212,7 @@ export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outc
   const at2: number = matching === null ? h : other
   const superseded = movedAfter(work2, r, other, than, at2) || stoppedAfter(work2, r, other, than, at2)
   if (size(history) !== 0 && !superseded) {
-    work2 = itemAt(work2.hosts, other, '104:16').online ? markActive(work2, r, other) : work2
+    work2 = itemAt(work2.hosts, other, '106:16').online ? markActive(work2, r, other) : work2
     return work2
   }
   if (onSource && !movedAfter(work2, r, h, o, h)) {
@@ -209,10 +220,10 @@ export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outc
       resources: replaceAt(
         work2.resources,
         r,
-        alter(itemAt(work2.resources, r, '108:5'), {
-          dangling: append(itemAt(work2.resources, r, '108:42').dangling, h),
+        alter(itemAt(work2.resources, r, '110:5'), {
+          dangling: append(itemAt(work2.resources, r, '110:42').dangling, h),
         }),
-        '108:5',
+        '110:5',
       ),
     })
   }
@@ -221,61 +232,61 @@ export function unpackFailedMigration(work: Work_, r: number, h: number, o: Outc
 
 /**
  * Records that a resource and its ancestors are active on a node. A primitive on a node in maintenance becomes unmanaged.
- * (spec/policy/unpack/migrations.mu:113)
+ * (spec/policy/unpack/migrations.mu:115)
  */
 export function markActive(work: Work_, r: number, h: number): Work_ {
   return nested(
     () => {
       let work2: Work_ = work
-      if (includes(itemAt(work2.resources, r, '114:11').active, h)) {
+      if (includes(itemAt(work2.resources, r, '116:11').active, h)) {
         return work2
       }
       work2 = alter(work2, {
         resources: replaceAt(
           work2.resources,
           r,
-          alter(itemAt(work2.resources, r, '115:3'), {
-            active: append(itemAt(work2.resources, r, '115:38').active, h),
+          alter(itemAt(work2.resources, r, '117:3'), {
+            active: append(itemAt(work2.resources, r, '117:38').active, h),
           }),
-          '115:3',
+          '117:3',
         ),
       })
-      if (itemAt(work2.resources, r, '116:6').sort === 'Primitive' && itemAt(work2.hosts, h, '116:49').maintenance) {
+      if (itemAt(work2.resources, r, '118:6').sort === 'Primitive' && itemAt(work2.hosts, h, '118:49').maintenance) {
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '117:5'), { managed: false }),
-            '117:5',
+            alter(itemAt(work2.resources, r, '119:5'), { managed: false }),
+            '119:5',
           ),
         })
         work2 = alter(work2, {
           resources: replaceAt(
             work2.resources,
             r,
-            alter(itemAt(work2.resources, r, '118:5'), { maintenance: true }),
-            '118:5',
+            alter(itemAt(work2.resources, r, '120:5'), { maintenance: true }),
+            '120:5',
           ),
         })
       }
-      const resource = itemAt(work2.resources, r, '120:18')
+      const resource = itemAt(work2.resources, r, '122:18')
       if (!resource.managed) {
         work2 = addScore(work2, r, h, infinity, 'it is not managed, and runs there')
         let ancestor: number | null = resource.parent
         for (let turn = 0; ancestor !== null; turn++) {
-          round(turn, 10, '124:5')
+          round(turn, 10, '126:5')
           const p = ancestor ?? 0
           work2 = alter(work2, {
             resources: replaceAt(
               work2.resources,
               p,
-              alter(itemAt(work2.resources, p, '126:7'), {
-                active: append(itemAt(work2.resources, p, '126:42').active, h),
+              alter(itemAt(work2.resources, p, '128:7'), {
+                active: append(itemAt(work2.resources, p, '128:42').active, h),
               }),
-              '126:7',
+              '128:7',
             ),
           })
-          ancestor = itemAt(work2.resources, p, '127:19').parent
+          ancestor = itemAt(work2.resources, p, '129:19').parent
         }
         return work2
       }
@@ -285,19 +296,19 @@ export function markActive(work: Work_, r: number, h: number): Work_ {
       work2 = given(resource.parent, it => it !== null ? markActive(work2, it, h) : work2)
       return work2
     },
-    '113:1',
+    '115:1',
   )
 }
 
 /**
  * Whether a resource is active on several nodes. Unless it requires fencing, only clean online nodes count.
- * (spec/policy/unpack/migrations.mu:141)
+ * (spec/policy/unpack/migrations.mu:143)
  */
 export function isMultiplyActive(work: Work_, resource: Resource): boolean {
   const counted = new List<number>(
     resource.active.items.filter(
       h => resource.needs === 'Fencing' ||
-        itemAt(work.hosts, h, '145:43').online && !itemAt(work.hosts, h, '145:72').unclean
+        itemAt(work.hosts, h, '147:43').online && !itemAt(work.hosts, h, '147:72').unclean
     ),
   )
   return size(counted) > 1
@@ -305,11 +316,11 @@ export function isMultiplyActive(work: Work_, resource: Resource): boolean {
 
 /**
  * Applies multiple-active=stop_only or block. actions/primitives.mu handles the values that restart the resource.
- * (spec/policy/unpack/migrations.mu:151)
+ * (spec/policy/unpack/migrations.mu:153)
  */
 export function applyMultipleActive(work: Work_, r: number): Work_ {
   let work2: Work_ = work
-  const policy = get(itemAt(work2.resources, r, '152:20').meta, 'multiple-active')
+  const policy = get(itemAt(work2.resources, r, '154:20').meta, 'multiple-active')
   matched: {
     if (policy !== null) {
       if (policy.text === 'stop_only') {
@@ -320,11 +331,11 @@ export function applyMultipleActive(work: Work_, r: number): Work_ {
     if (policy !== null) {
       if (policy.text === 'block') {
         const affected = given(
-          itemAt(work2.resources, r, '160:28').parent,
+          itemAt(work2.resources, r, '162:28').parent,
           it =>
-            it !== null && (itemAt(work2.resources, it, '161:23').sort !== 'Clone' &&
-              textValue(itemAt(work2.resources, it, '162:25').meta, 'multiple-active', '') === 'block')
-              ? itemAt(work2.resources, it, '162:86').members
+            it !== null && (itemAt(work2.resources, it, '163:23').sort !== 'Clone' &&
+              textValue(itemAt(work2.resources, it, '164:25').meta, 'multiple-active', '') === 'block')
+              ? itemAt(work2.resources, it, '164:86').members
               : List.of<number>(r),
         )
         for (const m of affected.items) {
@@ -332,8 +343,8 @@ export function applyMultipleActive(work: Work_, r: number): Work_ {
             resources: replaceAt(
               work2.resources,
               m,
-              alter(itemAt(work2.resources, m, '166:30'), { managed: false, blocked: true }),
-              '166:9',
+              alter(itemAt(work2.resources, m, '168:30'), { managed: false, blocked: true }),
+              '168:9',
             ),
           })
         }

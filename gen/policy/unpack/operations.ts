@@ -7,6 +7,38 @@ import { type Rec, maker } from '../../../src/core/value.ts'
 import { ensureAction, taskKey } from '../../policy/actions/actions.ts'
 import { addScore, banEverywhere } from '../../policy/assign/node-scores.ts'
 import { type Outcome, OutcomeShape } from '../../policy/cib.ts'
+import {
+  effectiveExitCode,
+  exitFailedPromoted,
+  exitInvalidParameter,
+  exitNoPermission,
+  exitNotConfigured,
+  exitNotInstalled,
+  exitNotRunning,
+  exitOk,
+  exitPromoted,
+  exitUnimplemented,
+  exitUnknown,
+  statusCancelled,
+  statusDone,
+  statusError,
+  statusFatalError,
+  statusHardError,
+  statusNoFenceDevice,
+  statusNoSecrets,
+  statusNotConnected,
+  statusNotInstalled,
+  statusNotSupported,
+  statusPending,
+  taskAsyncmon,
+  taskDemote,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskPromote,
+  taskStart,
+  taskStop,
+} from '../../policy/ocf.ts'
 import { infinity } from '../../policy/scores.ts'
 import { WorkShape, type Work_, promoted, started, stopped, topOf, unknown_, unpromoted } from '../../policy/state.ts'
 import {
@@ -30,7 +62,7 @@ const { int, itemAt, nested, replaceAt } = partialOps(file)
 
 /**
  * The state while the history of resource `r` on node `h` is replayed. `onFail` is the most severe outstanding on-fail (see
- * unpack/failures.mu), and `failure` is the last failed operation. (spec/policy/unpack/operations.mu:15)
+ * unpack/failures.mu), and `failure` is the last failed operation. (spec/policy/unpack/operations.mu:20)
  */
 export type Reading_ = Rec & {
   readonly work: Work_
@@ -42,11 +74,11 @@ export type Reading_ = Rec & {
 
 /**
  * `expired`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
- * (spec/policy/unpack/operations.mu:89)
+ * (spec/policy/unpack/operations.mu:75)
  */
 export type Age = Rec & { readonly over: boolean; readonly clears: boolean }
 
-/** An entry's status and exit code after remapping. (spec/policy/unpack/operations.mu:137) */
+/** An entry's status and exit code after remapping. (spec/policy/unpack/operations.mu:126) */
 export type Meaning = Rec & { readonly reading: Reading_; readonly status: number; readonly code: number }
 
 export const ReadingShape: RecordShape = {
@@ -83,125 +115,88 @@ export const MeaningShape: RecordShape = {
 const Age$ = maker<Age>('over', 'clears')
 const Meaning$ = maker<Meaning>('reading', 'status', 'code')
 
-/**
- * Execution statuses (op-status). The code also uses 1 (cancelled), 3 (not supported), 4 (error), 10 (no fence device) and 11
- * (no secrets).
- */
-export const pending: number = -1
-
-export const statusDone: number = 0
-
-export const statusHardError: number = 5
-
-export const statusFatalError: number = 6
-
-export const statusNotInstalled: number = 7
-
-export const statusNotConnected: number = 8
-
-/**
- * OCF exit codes. The code also uses 2 (invalid parameter), 3 (unimplemented), 4 (insufficient privileges) and 6 (not
- * configured).
- */
-export const ok: number = 0
-
-export const notInstalled: number = 5
-
-export const notRunning: number = 7
-
-export const runsPromoted: number = 8
-
-export const failedPromoted: number = 9
-
-/** spec/policy/unpack/operations.mu:40 */
+/** spec/policy/unpack/operations.mu:28 */
 export function isProbe(o: Outcome): boolean {
-  return o.task === 'monitor' && o.interval === 0
+  return o.task === taskMonitor && o.interval === 0
 }
 
 /**
  * Whether an entry is a masked probe failure: the agent is not installed or a parameter is invalid, so the resource counts as
- * stopped. Failures in bundles are never masked. (spec/policy/unpack/operations.mu:44)
+ * stopped. Failures in bundles are never masked. (spec/policy/unpack/operations.mu:32)
  */
 export function isMaskedProbeFailure(given2: Reading_, o: Outcome): boolean {
-  return itemAt(given2.work.resources, given2.r, '45:3').bundle === null &&
+  return itemAt(given2.work.resources, given2.r, '33:3').bundle === null &&
     isProbe(o) &&
-    (o.code === notInstalled || o.code === 2 || o.status === statusNotInstalled)
-}
-
-/**
- * Maps the degraded exit codes, 190 and 191, to the corresponding successes.
- * (spec/policy/unpack/operations.mu:50)
- */
-export function effectiveExitCode(code: number): number {
-  return code === 190 ? ok : code === 191 ? runsPromoted : code
+    (o.code === exitNotInstalled || o.code === exitInvalidParameter || o.status === statusNotInstalled)
 }
 
 /**
  * Applies one history entry. Cancelled operations are skipped, and so are most expired failures.
- * (spec/policy/unpack/operations.mu:53)
+ * (spec/policy/unpack/operations.mu:38)
  */
 export function unpackEntry(given2: Reading_, o: Outcome): Reading_ {
-  if (o.status < pending || o.status === 1 || !affectsState(o.task)) {
+  if (o.status < statusPending || o.status === statusCancelled || !affectsState(o.task)) {
     return given2
   }
   const expiry = expiryOf(given2, o)
   const expired = expiry.over && !(isProbe(o) && isSuccess(effectiveExitCode(o.code)))
   const remapped = remapStatus(expiry.clears ? scheduleClearFailCount(given2) : given2, o, expired)
   if (expired && isMaskedProbeFailure(given2, o) && o.code !== o.expected) {
-    return itemAt(remapped.reading.work.resources, given2.r, '60:10').role <= stopped
+    return itemAt(remapped.reading.work.resources, given2.r, '47:10').role <= stopped
       ? setRole(remapped.reading, unknown_)
       : remapped.reading
   }
-  const nodeIsUp = itemAt(given2.work.hosts, given2.h, '63:18').online &&
-    !itemAt(given2.work.hosts, given2.h, '63:59').unclean
+  const nodeIsUp = itemAt(given2.work.hosts, given2.h, '50:18').online &&
+    !itemAt(given2.work.hosts, given2.h, '50:59').unclean
   if (expired && remapped.code !== o.expected && (o.interval === 0 || nodeIsUp)) {
     return remapped.reading
   }
   if (isMaskedProbeFailure(given2, o)) {
     return applyMaskedProbe(remapped.reading, o)
   }
-  const it = remapped.status
-  if (it === -1) return applyPending(remapped.reading, o)
-  if (it === 0) return applySuccess(remapped.reading, o, remapped.code)
-  return applyFailure(remapped.reading, o, remapped.status, remapped.code)
+  return remapped.status === statusPending
+    ? applyPending(remapped.reading, o)
+    : remapped.status === statusDone
+        ? applySuccess(remapped.reading, o, remapped.code)
+        : applyFailure(remapped.reading, o, remapped.status, remapped.code)
 }
 
-/** Whether a task can affect the state of a resource. (spec/policy/unpack/operations.mu:76) */
+/** Whether a task can affect the state of a resource. (spec/policy/unpack/operations.mu:62) */
 export function affectsState(task: string): boolean {
-  return task === 'monitor' ||
-    task === 'start' ||
-    task === 'stop' ||
-    task === 'promote' ||
-    task === 'demote' ||
-    task === 'migrate_to' ||
-    task === 'migrate_from' ||
-    task === 'asyncmon'
+  return task === taskMonitor ||
+    task === taskStart ||
+    task === taskStop ||
+    task === taskPromote ||
+    task === taskDemote ||
+    task === taskMigrateTo ||
+    task === taskMigrateFrom ||
+    task === taskAsyncmon
 }
 
-/** spec/policy/unpack/operations.mu:86 */
+/** spec/policy/unpack/operations.mu:72 */
 export function isSuccess(code: number): boolean {
-  return code === ok || code === notRunning || code === runsPromoted
+  return code === exitOk || code === exitNotRunning || code === exitPromoted
 }
 
 /**
  * Applies failure-timeout to an entry. It expires only once the fail count has expired. With fencing and a reconnect_interval, a
  * connection's recurring monitor does not expire until its node has been fenced.
- * (spec/policy/unpack/operations.mu:93)
+ * (spec/policy/unpack/operations.mu:79)
  */
 export function expiryOf(given2: Reading_, o: Outcome): Age {
   if (o.status === statusNotInstalled) {
     return Age$({ over: false, clears: false })
   }
   const timeout = failureTimeoutOf(given2.work, given2.r)
-  const resource = itemAt(given2.work.resources, given2.r, '96:18')
+  const resource = itemAt(given2.work.resources, given2.r, '82:18')
   const awaitsFencing = resource.pause > 0 &&
     given2.work.options.fencing &&
     o.interval > 0 &&
-    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '102:24').fenced : false)
+    given(resource.connects, it => it !== null ? !itemAt(given2.work.hosts, it, '88:24').fenced : false)
   const old = !awaitsFencing &&
     timeout > 0 &&
     o.changed !== null &&
-    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '105:95')
+    given2.work.cib.now >= int((o.changed ?? 0) + timeout, '91:95')
   const failCount = failCountOn(given2.work, given2.r, given2.h).count
   const unexpiredCount = unexpiredFailCount(given2.work, given2.r, given2.h, timeout).count
   const over = old && (failCount === 0 || unexpiredCount === 0)
@@ -213,108 +208,111 @@ export function expiryOf(given2: Reading_, o: Outcome): Age {
 
 /**
  * Whether the last failure is a start or monitor whose parameters have since changed.
- * (spec/policy/unpack/operations.mu:117)
+ * (spec/policy/unpack/operations.mu:103)
  */
 export function parametersChangedSinceFailure(given2: Reading_, o: Outcome): boolean {
   return o.latest &&
-    (o.task === 'start' || o.task === 'monitor') &&
+    (o.task === taskStart || o.task === taskMonitor) &&
     o.parameters !== 'Same' &&
     o.parameters !== 'Unrecorded'
 }
 
-/** spec/policy/unpack/operations.mu:120 */
+/** spec/policy/unpack/operations.mu:109 */
 export function scheduleClearFailCount(given2: Reading_): Reading_ {
   return alter(given2, { work: ensureAction(given2.work, given2.r, taskKey('ClearFailures'), given2.h, false).work })
 }
 
-/** spec/policy/unpack/operations.mu:123 */
+/** spec/policy/unpack/operations.mu:112 */
 export function setRole(given2: Reading_, role: number): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '125:3'), { role }), '125:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '114:3'), { role }), '114:3'),
   })
   return alter(given2, { work })
 }
 
 /**
  * The resource to ban after a failure: the whole clone for an anonymous instance, and otherwise `r` itself.
- * (spec/policy/unpack/operations.mu:130)
+ * (spec/policy/unpack/operations.mu:119)
  */
 export function banTarget(work: Work_, r: number): number {
-  return itemAt(work.resources, r, '130:54').unique ? r : topOf(work, r)
+  return itemAt(work.resources, r, '119:54').unique ? r : topOf(work, r)
 }
 
 /**
  * Sets the role to Unpromoted in a promotable clone, and otherwise to Started.
- * (spec/policy/unpack/operations.mu:133)
+ * (spec/policy/unpack/operations.mu:122)
  */
 export function setRunningRole(given2: Reading_): Reading_ {
   return setRole(
     given2,
-    itemAt(given2.work.resources, topOf(given2.work, given2.r), '134:21').promotable ? unpromoted : started,
+    itemAt(given2.work.resources, topOf(given2.work, given2.r), '123:21').promotable ? unpromoted : started,
   )
 }
 
 /**
  * Remaps the status of an entry by its exit code, to success or a soft, hard or fatal error. Some codes also set the role.
- * (spec/policy/unpack/operations.mu:140)
+ * (spec/policy/unpack/operations.mu:129)
  */
 export function remapStatus(given2: Reading_, o: Outcome, expired: boolean): Meaning {
   if (isMaskedProbeFailure(given2, o)) {
-    return Meaning$({ reading: given2, status: statusDone, code: notRunning })
+    return Meaning$({ reading: given2, status: statusDone, code: exitNotRunning })
   }
   const code = effectiveExitCode(o.code)
-  if (o.status === 10 || o.status === 11) {
+  if (o.status === statusNoFenceDevice || o.status === statusNoSecrets) {
     return Meaning$({ reading: given2, status: statusHardError, code })
   }
-  if (o.status !== statusDone && o.status !== 4) {
+  if (o.status !== statusDone && o.status !== statusError) {
     return Meaning$({ reading: given2, status: o.status, code })
   }
-  const usual: number = o.expected >= 0 && code === o.expected ? statusDone : 4
-  const managed = itemAt(given2.work.resources, given2.r, '152:17').managed
-  if (code === ok) {
+  const usual: number = o.expected > exitUnknown && code === o.expected ? statusDone : statusError
+  const managed = itemAt(given2.work.resources, given2.r, '141:17').managed
+  if (code === exitOk) {
     return Meaning$({ reading: given2, status: isProbe(o) ? statusDone : usual, code })
   }
-  if (code === notRunning && (isProbe(o) || o.expected === code || !managed)) {
+  if (code === exitNotRunning && (isProbe(o) || o.expected === code || !managed)) {
     return Meaning$({ reading: markStopped(given2), status: statusDone, code })
   }
-  if (code === runsPromoted) {
+  if (code === exitPromoted) {
     const seen = expired && code !== o.expected ? given2 : setRole(given2, promoted)
     return Meaning$({ reading: seen, status: isProbe(o) ? statusDone : usual, code })
   }
-  if (code === failedPromoted) {
-    return Meaning$({ reading: expired ? given2 : setRole(given2, promoted), status: 4, code })
+  if (code === exitFailedPromoted) {
+    return Meaning$({ reading: expired ? given2 : setRole(given2, promoted), status: statusError, code })
   }
-  if (code === 6) {
+  if (code === exitNotConfigured) {
     return Meaning$({ reading: given2, status: statusFatalError, code })
   }
-  if (code === 3 && o.interval > 0) {
-    return Meaning$({ reading: given2, status: 3, code })
+  if (code === exitUnimplemented && o.interval > 0) {
+    return Meaning$({ reading: given2, status: statusNotSupported, code })
   }
-  if (code === 2 || code === 3 || code === 4 || code === notInstalled) {
+  if (code === exitInvalidParameter ||
+    code === exitUnimplemented ||
+    code === exitNoPermission ||
+    code === exitNotInstalled) {
     return Meaning$({ reading: expired ? given2 : blockIfUnfenceable(given2, o), status: statusHardError, code })
   }
-  return Meaning$({ reading: given2, status: 4, code })
+  return Meaning$({ reading: given2, status: statusError, code })
 }
 
 /**
  * Records that the resource is cleanly stopped, which cancels any outstanding recovery.
- * (spec/policy/unpack/operations.mu:179)
+ * (spec/policy/unpack/operations.mu:172)
  */
 export function markStopped(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '181:3'), { role: stopped }), '181:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '174:3'), { role: stopped }), '174:3'),
   })
   const key2 = given2.r
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '182:3'), { next: unknown_ }),
-      '182:3',
+      alter(itemAt(work.resources, key2, '175:3'), { next: unknown_ }),
+      '175:3',
     ),
   })
   return alter(given2, { work, remedy: 'ignore' })
@@ -322,24 +320,24 @@ export function markStopped(given2: Reading_): Reading_ {
 
 /**
  * Blocks a resource whose stop failed with a hard error, if its node cannot be fenced.
- * (spec/policy/unpack/operations.mu:187)
+ * (spec/policy/unpack/operations.mu:180)
  */
 export function blockIfUnfenceable(given2: Reading_, o: Outcome): Reading_ {
-  if (o.task !== 'stop' || mayFence(given2.work, given2.h)) {
+  if (o.task !== taskStop || mayFence(given2.work, given2.h)) {
     return given2
   }
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '190:3'), { managed: false }), '190:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '183:3'), { managed: false }), '183:3'),
   })
   const key2 = given2.r
   work = alter(work, {
     resources: replaceAt(
       work.resources,
       key2,
-      alter(itemAt(work.resources, key2, '191:3'), { blocked: true }),
-      '191:3',
+      alter(itemAt(work.resources, key2, '184:3'), { blocked: true }),
+      '184:3',
     ),
   })
   return alter(given2, { work })
@@ -347,7 +345,7 @@ export function blockIfUnfenceable(given2: Reading_, o: Outcome): Reading_ {
 
 /**
  * Applies a masked probe failure: the resource counts as stopped, and is banned from the node.
- * (spec/policy/unpack/operations.mu:196)
+ * (spec/policy/unpack/operations.mu:189)
  */
 export function applyMaskedProbe(given2: Reading_, o: Outcome): Reading_ {
   const seen = applySuccess(given2, o, o.expected)
@@ -358,7 +356,7 @@ export function applyMaskedProbe(given2: Reading_, o: Outcome): Reading_ {
 
 /**
  * Applies a pending operation, unless a failure of the same operation is at least as recent.
- * (spec/policy/unpack/operations.mu:204)
+ * (spec/policy/unpack/operations.mu:197)
  */
 export function applyPending(given2: Reading_, o: Outcome): Reading_ {
   const newer: boolean = given(
@@ -370,7 +368,7 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
     return given2
   }
   let replay: Reading_ = given2
-  if (o.task === 'start') {
+  if (o.task === taskStart) {
     replay = setRunningRole(replay)
     const key = given2.r
     replay = alter(replay, {
@@ -378,19 +376,19 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
         resources: replaceAt(
           replay.work.resources,
           key,
-          alter(itemAt(replay.work.resources, key, '213:5'), { starting: true }),
-          '213:5',
+          alter(itemAt(replay.work.resources, key, '206:5'), { starting: true }),
+          '206:5',
         ),
       }),
     })
   }
-  if (o.task === 'promote') {
+  if (o.task === taskPromote) {
     replay = setRole(replay, promoted)
   }
   const t = nodeNamed(given2.work, o.target)
   matched: {
     if (t !== null) {
-      if (o.task === 'migrate_to' && itemAt(given2.work.hosts, given2.h, '218:46').unclean) {
+      if (o.task === taskMigrateTo && itemAt(given2.work.hosts, given2.h, '211:47').unclean) {
         replay = alter(replay, { work: ensureAction(replay.work, given2.r, taskKey('Stop'), t, false).work })
         break matched
       }
@@ -400,15 +398,15 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
       break matched
     }
   }
-  if (itemAt(replay.work.resources, given2.r, '222:6').pendingAt === null && !isProbe(o)) {
+  if (itemAt(replay.work.resources, given2.r, '215:6').pendingAt === null && !isProbe(o)) {
     const key2 = given2.r
     replay = alter(replay, {
       work: alter(replay.work, {
         resources: replaceAt(
           replay.work.resources,
           key2,
-          alter(itemAt(replay.work.resources, key2, '223:5'), { pendingAt: given2.h }),
-          '223:5',
+          alter(itemAt(replay.work.resources, key2, '216:5'), { pendingAt: given2.h }),
+          '216:5',
         ),
       }),
     })
@@ -416,40 +414,62 @@ export function applyPending(given2: Reading_, o: Outcome): Reading_ {
   return replay
 }
 
-/** Applies a successful operation. (spec/policy/unpack/operations.mu:229) */
+/** Applies a successful operation. (spec/policy/unpack/operations.mu:222) */
 export function applySuccess(given2: Reading_, o: Outcome, code: number): Reading_ {
-  if (code === notInstalled || isMaskedProbeFailure(given2, o)) {
+  if (code === exitNotInstalled || isMaskedProbeFailure(given2, o)) {
     return setRole(given2, stopped)
   }
-  if (code === notRunning) {
+  if (code === exitNotRunning) {
     return clearRecovery(given2)
   }
-  const role = itemAt(given2.work.resources, given2.r, '232:14').role
-  const it = o.task
-  if (it === 'monitor') {
-    const f = given2.failure
-    if (f !== null) {
-      if (f.task === o.task && f.interval === o.interval) {
-        return clearRecovery(role < started ? setRunningRole(given2) : given2)
+  const role = itemAt(given2.work.resources, given2.r, '225:14').role
+  const t = o.task
+  {
+    if (t === taskMonitor) {
+      const f = given2.failure
+      if (f !== null) {
+        if (f.task === o.task && f.interval === o.interval) {
+          return clearRecovery(role < started ? setRunningRole(given2) : given2)
+        }
+      }
+      {
+        return role < started ? setRunningRole(given2) : given2
       }
     }
-    {
-      return role < started ? setRunningRole(given2) : given2
+  }
+  {
+    if (t === taskStart) {
+      return clearRecovery(setRole(given2, started))
     }
   }
-  if (it === 'start') return clearRecovery(setRole(given2, started))
-  if (it === 'stop') return clearRecovery(setRole(given2, stopped))
-  if (it === 'promote') return clearRecovery(setRole(given2, promoted))
-  if (it === 'demote') return given2.remedy === 'demote'
-    ? clearRecovery(setRole(given2, unpromoted))
-    : setRole(given2, unpromoted)
-  if (it === 'migrate_from') return clearRecovery(setRole(given2, started))
-  return alter(given2, { work: unpackMigration(given2.work, given2.r, given2.h, o) })
+  {
+    if (t === taskStop) {
+      return clearRecovery(setRole(given2, stopped))
+    }
+  }
+  {
+    if (t === taskPromote) {
+      return clearRecovery(setRole(given2, promoted))
+    }
+  }
+  {
+    if (t === taskDemote) {
+      return given2.remedy === 'demote' ? clearRecovery(setRole(given2, unpromoted)) : setRole(given2, unpromoted)
+    }
+  }
+  {
+    if (t === taskMigrateFrom) {
+      return clearRecovery(setRole(given2, started))
+    }
+  }
+  {
+    return alter(given2, { work: unpackMigration(given2.work, given2.r, given2.h, o) })
+  }
 }
 
 /**
  * Cancels the recovery from an earlier failure after a success. The on-fail values stop, ban, standby and fence remain in force.
- * (spec/policy/unpack/operations.mu:250)
+ * (spec/policy/unpack/operations.mu:243)
  */
 export function clearRecovery(given2: Reading_): Reading_ {
   const onFail = given2.remedy
@@ -459,26 +479,26 @@ export function clearRecovery(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
   const key = given2.r
   work = alter(work, {
-    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '256:3'), { next: unknown_ }), '256:3'),
+    resources: replaceAt(work.resources, key, alter(itemAt(work.resources, key, '249:3'), { next: unknown_ }), '249:3'),
   })
   return alter(given2, { work, remedy: 'ignore' })
 }
 
 /**
  * Marks the managed connection of the node as failed, after an operation could not reach its executor.
- * (spec/policy/unpack/operations.mu:261)
+ * (spec/policy/unpack/operations.mu:254)
  */
 export function failConnection(given2: Reading_): Reading_ {
   let work: Work_ = given2.work
-  const c = itemAt(work.hosts, given2.h, '263:6').connection
+  const c = itemAt(work.hosts, given2.h, '256:6').connection
   matched: {
     if (c !== null) {
-      if (itemAt(work.resources, c, '263:52').managed) {
+      if (itemAt(work.resources, c, '256:52').managed) {
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '264:5'), { failed: true }), '264:5'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '257:5'), { failed: true }), '257:5'),
         })
         work = alter(work, {
-          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '265:5'), { stops: true }), '265:5'),
+          resources: replaceAt(work.resources, c, alter(itemAt(work.resources, c, '258:5'), { stops: true }), '258:5'),
         })
         break matched
       }
@@ -492,16 +512,16 @@ export function failConnection(given2: Reading_): Reading_ {
 
 /**
  * Applies a failed operation. With on-fail=ignore it counts as a success. A hard error bans the resource from the node, and a
- * fatal error bans it from all nodes. (spec/policy/unpack/operations.mu:272)
+ * fatal error bans it from all nodes. (spec/policy/unpack/operations.mu:265)
  */
 export function applyFailure(given2: Reading_, o: Outcome, status: number, code: number): Reading_ {
   return nested(
     () => {
       if (status === statusNotConnected) {
-        return applyFailure(failConnection(given2), o, 4, code)
+        return applyFailure(failConnection(given2), o, statusError, code)
       }
       const onFail = onFailOf(given2.work, given2.r, o.task, o.interval)
-      const stopsWithContainer = onFail === 'container' && o.task === 'stop'
+      const stopsWithContainer = onFail === 'container' && o.task === taskStop
       if ((onFail === 'ignore' || stopsWithContainer) && status !== statusNotInstalled) {
         let replay: Reading_ = applySuccess(given2, o, o.expected)
         const key = given2.r
@@ -510,8 +530,8 @@ export function applyFailure(given2: Reading_, o: Outcome, status: number, code:
             resources: replaceAt(
               replay.work.resources,
               key,
-              alter(itemAt(replay.work.resources, key, '279:5'), { ignoresFailures: true }),
-              '279:5',
+              alter(itemAt(replay.work.resources, key, '274:5'), { ignoresFailures: true }),
+              '274:5',
             ),
           }),
         })
@@ -537,13 +557,13 @@ export function applyFailure(given2: Reading_, o: Outcome, status: number, code:
       }
       return replay2
     },
-    '272:1',
+    '265:1',
   )
 }
 
 /**
  * Records a failure and its on-fail value, and sets the current and next role accordingly. A failed stop bans the resource from the
- * node. (spec/policy/unpack/operations.mu:299)
+ * node. (spec/policy/unpack/operations.mu:294)
  */
 export function recordFailure(given2: Reading_, o: Outcome, code: number, onFail: string): Reading_ {
   let replay: Reading_ = alter(given2, {
@@ -551,47 +571,70 @@ export function recordFailure(given2: Reading_, o: Outcome, code: number, onFail
     remedy: severity(given2.remedy) < severity(onFail) ? onFail : given2.remedy,
   })
   const r = given2.r
-  const it = o.task
-  if (it === 'stop') {
-    replay = alter(replay, { work: addScore(replay.work, r, given2.h, negate(infinity), 'a stop failed there') })
-  } else if (it === 'migrate_to') {
-    replay = alter(replay, { work: unpackFailedMigration(replay.work, r, given2.h, o) })
-  } else if (it === 'migrate_from') {
-    replay = alter(replay, { work: unpackFailedMigration(replay.work, r, given2.h, o) })
-  } else if (it === 'promote') {
-    replay = setRole(replay, promoted)
-  } else if (it === 'demote') {
-    replay = setRole(replay, onFail === 'block' ? promoted : code === notRunning ? stopped : unpromoted)
-    if (onFail === 'block') {
-      replay = alter(replay, {
-        work: alter(replay.work, {
-          resources: replaceAt(
-            replay.work.resources,
-            r,
-            alter(itemAt(replay.work.resources, r, '315:30'), { next: stopped }),
-            '315:30',
-          ),
-        }),
-      })
+  const t = o.task
+  matched: {
+    {
+      if (t === taskStop) {
+        replay = alter(replay, { work: addScore(replay.work, r, given2.h, negate(infinity), 'a stop failed there') })
+        break matched
+      }
     }
-  } else {
-    // the task implies no particular role
+    {
+      if (t === taskMigrateTo) {
+        replay = alter(replay, { work: unpackFailedMigration(replay.work, r, given2.h, o) })
+        break matched
+      }
+    }
+    {
+      if (t === taskMigrateFrom) {
+        replay = alter(replay, { work: unpackFailedMigration(replay.work, r, given2.h, o) })
+        break matched
+      }
+    }
+    {
+      if (t === taskPromote) {
+        replay = setRole(replay, promoted)
+        break matched
+      }
+    }
+    {
+      if (t === taskDemote) {
+        replay = setRole(replay, onFail === 'block' ? promoted : code === exitNotRunning ? stopped : unpromoted)
+        if (onFail === 'block') {
+          replay = alter(replay, {
+            work: alter(replay.work, {
+              resources: replaceAt(
+                replay.work.resources,
+                r,
+                alter(itemAt(replay.work.resources, r, '310:30'), { next: stopped }),
+                '310:30',
+              ),
+            }),
+          })
+        }
+        break matched
+      }
+    }
+    {
+      // the task implies no particular role
+      break matched
+    }
   }
-  if (isProbe(o) && code === notInstalled) {
+  if (isProbe(o) && code === exitNotInstalled) {
     replay = setRole(replay, stopped)
-  } else if (itemAt(replay.work.resources, r, '321:13').role < started) {
+  } else if (itemAt(replay.work.resources, r, '316:13').role < started) {
     replay = setRunningRole(replay)
   }
-  const waitsToReconnect = onFail === 'reset' && itemAt(replay.work.resources, r, '324:48').pause > 0
+  const waitsToReconnect = onFail === 'reset' && itemAt(replay.work.resources, r, '319:48').pause > 0
   const after: number = waitsToReconnect ? stopped : roleAfter(o.task, onFail)
-  if (after !== started && itemAt(replay.work.resources, r, '326:27').next < after) {
+  if (after !== started && itemAt(replay.work.resources, r, '321:27').next < after) {
     replay = alter(replay, {
       work: alter(replay.work, {
         resources: replaceAt(
           replay.work.resources,
           r,
-          alter(itemAt(replay.work.resources, r, '327:5'), { next: after }),
-          '327:5',
+          alter(itemAt(replay.work.resources, r, '322:5'), { next: after }),
+          '322:5',
         ),
       }),
     })

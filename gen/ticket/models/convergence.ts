@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'e7b1e10bce906eb91e1ad7b58edfbecb8a76aaf7f5f4985e9d7b0ee0e69fe0a9',
+  hash: 'c8d39f9b482c18f632e0b0c628ce438f16ef49798bbffe908912c328154bc314',
   config: settings.fields,
   phases: [],
   state: rules.state,

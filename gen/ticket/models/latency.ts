@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: '564135d13417062f25efbba66536bb91d32489392dff4059eaaf50e1f9fcf9ea',
+  hash: 'd48bcb04fea098509631f7599841720a5cc50b7ef196f32c0f8202d21c435ca8',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '9af4750754b061c23aba7f1c6092dc465bfb568439a99a5320347590216b66f5',
+  hash: '85e55a5a5eca4bb38a0a0d793a5adf4aabfb5f6e27c9dd4529ab367ff484e514',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,5 +1,6 @@
 /// Passes each start, promotion and migration through `cluster/gate`, and keeps the gate's memory.
 
+use policy/ocf: taskMigrateTo
 use policy/state: stopped
 use cluster/gate: ActivationRefused, GateView, Refusal, isActivation, refusalOf
 use cluster/gate/limits: recoverableRole
@@ -44,7 +45,7 @@ part of Controller {
     }
     let node = nodeAt(host)
     let target = match route {
-      Some(given) where job.task == "migrate_to" =>
+      Some(given) where job.task == taskMigrateTo =>
         min({ n for n, h in replica.cluster.hosts where replica.cluster.cib.nodes[h].name == given.target })
       _ => node
     }

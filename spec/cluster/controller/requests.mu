@@ -3,6 +3,7 @@
 /// All members receive these inputs at the same point of the total order. An input that changes the scheduler's input aborts the
 /// transition.
 
+use policy/ocf: taskAsyncmon
 use cluster/calendar: datedParameters
 use cluster/outcomes: nodeHistoryOf, isConfigured, withPendingOperation, jobFor, withOutdatedParameters
 use cluster/fence-levels: barredOn
@@ -69,7 +70,7 @@ part of Controller {
       h
       for h in hostHistory(host).histories
       where h.name == resource
-    ] { beginOperation(host, jobFor(history, "asyncmon", 0), None) }
+    ] { beginOperation(host, jobFor(history, taskAsyncmon, 0), None) }
     abortTransition("an operator has reported a failure")
   }
 

@@ -3,6 +3,7 @@
 /// A node multicasts the results of its own operations. Every member records a delivered result in its replica, finishes the matching
 /// step, and aborts the transition if the result was not expected.
 
+use policy/ocf: taskMigrateFrom, taskPromote
 use cluster/outcomes: Job, AgentResult, isNewFailure, mustRecord, sameResource, withUnfencedMark,
   withOutdatedParameters, failed
 use cluster/agent-calls: foundActive
@@ -37,7 +38,7 @@ part of Controller {
           setHostHistory(h, withOutdatedParameters(hostHistory(h), { job.name }))
           if from == self { own := withOutdatedParameters(own, { job.name }) }
         }
-        if job.task == "promote" and failed(job, ending) { noteFailedPromotion(from, job.name) }
+        if job.task == taskPromote and failed(job, ending) { noteFailedPromotion(from, job.name) }
         arrange(replansAtResult(h, job, ending, mine != {}, hostHistory(h), steps, ringProtocol))
       }
     }
@@ -54,7 +55,7 @@ part of Controller {
           + next
           + { id for id, s in steps & withPredecessors(steps, next) where s.command == PseudoAction }
     }
-    when reprobe or job.task == "migrate_from" else "the result proves nothing about other nodes"
+    when reprobe or job.task == taskMigrateFrom else "the result proves nothing about other nodes"
     let names = { job.name }
     when no id, s in steps: concerns(s, names) and (isReprobe(s) or not reprobe and id in keys(routes))
       else "another node or instance is still in doubt"

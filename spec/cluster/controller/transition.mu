@@ -3,6 +3,7 @@
 /// `afterEvent` runs after each event. If the transition is aborted and its actions have ended, `computeTransition` asks `cluster/planner`.
 /// `advance` then fires the steps whose predecessors have finished. Every member tracks every step, and executes only its own.
 
+use policy/ocf: statusPending, taskNotify, taskStart
 use policy/values: durationValue
 use cluster/outcomes: mayRun, Job, NodeHistory, sameResource, withPendingOperation, withFailuresCleared, withoutHistory,
   withoutMonitor, busy, cancelsMonitors, isMonitorEntry, outcomesOf
@@ -141,7 +142,7 @@ part of Controller {
   /// Removes finished steps, and marks their successors as `due`.
   routine finish(over: set<int>) {
     for id in over {
-      if steps[id].command != PseudoAction and taskOf(steps[id]) != "notify" {
+      if steps[id].command != PseudoAction and taskOf(steps[id]) != taskNotify {
         onlyNotified := false
       }
       due := due + (get(index.followers, id) ?? {})
@@ -276,7 +277,7 @@ part of Controller {
     when admitted else "the gate has refused it"
     arrange(replansAtStep(RunOperation(host: h, job: job), hostHistory(h)))
     let action = if id == None then -1 else steps[id ?? 0].action
-    if job.task == "start" and job.name in locks { locks := locks - { job.name } }
+    if job.task == taskStart and job.name in locks { locks := locks - { job.name } }
     abandonMonitors(h, job)
     setHostHistory(h, withPending(hostHistory(h), job, route))
     if h in remotes {
@@ -365,7 +366,7 @@ part of Controller {
   /// has matched two instances of an anonymous clone to the same resource on a node.
   routine abandonMonitors(host: int, job: Job) {
     let monitors = [o for o in outcomesOf(hostHistory(host), job) where isMonitorEntry(o)]
-    when cancelsMonitors(job) and exists o in monitors: o.status == -1 else "no monitor is pending"
+    when cancelsMonitors(job) and exists o in monitors: o.status == statusPending else "no monitor is pending"
     for command, ids in index.flying {
       if command is RunOperation(h, other) and h == host and other.interval > 0 and sameResource(other, job) {
         finish(ids)

@@ -2,6 +2,7 @@
 
 use policy/cib: Cib, Location, NodeEntry, ResourceEntry, Ticket
 use policy/constraints/unowned: Opposites, oppositesIn, unownedIn
+use policy/ocf: taskDemote, taskMonitor, taskStop
 use policy/scores: infinity
 use policy/state: promoted, started, stopped
 use policy/unpack/nodes: attributesOf
@@ -56,13 +57,13 @@ fn limitsOf(cib: Cib, name: text): Limits {
       and "#container" not in meta
       and not (fencing and requires in { "quorum", "nothing" }),
     fencing: fencing,
-    fencesAfterStop: fencing and onFailValues(cib, entry, "stop") subset { "", "fence" },
+    fencesAfterStop: fencing and onFailValues(cib, entry, taskStop) subset { "", "fence" },
     needsQuorum: requires != "nothing" and quorumPolicyOf(cib) != "ignore",
     recoverable: recoverableRole(cib),
     probes: boolValue(merged(cib.settings, emptyContext), "enable-startup-probes", true),
     ignoredFailures: {
       task
-      for task in ["monitor", "demote", "stop"]
+      for task in [taskMonitor, taskDemote, taskStop]
       where onFailValues(cib, entry, task) meets { "ignore", "nothing" }
     },
     locations: locationsOn(cib, family),
@@ -100,7 +101,7 @@ fn onFailValues(cib: Cib, entry: ResourceEntry, task: text): set<text> {
     for o in entry.operations
     where o.name == task
   }
-  return if own == {} or task == "monitor" then own + { usual } else own
+  return if own == {} or task == taskMonitor then own + { usual } else own
 }
 
 fn locationsOn(cib: Cib, family: set<int>): list<Location> {

@@ -1,6 +1,8 @@
 /// The facts that `cluster/gate` needs and that the histories do not keep. They last for one ring, and none is taken from a graph.
 
 use policy/cib: Cib, NodeEntry, OpHistoryEntry
+use policy/ocf: roleShownBy, showsWorking, statusDone, statusPending, taskMigrateFrom, taskMigrateTo, taskMonitor,
+  taskPromote, taskStop
 use policy/state: promoted, started, stopped
 use policy/unpack/nodes: isSatellite
 use policy/values: boolValue, emptyContext, merged
@@ -34,7 +36,7 @@ fn isUnaccountedFor(cib: Cib, node: NodeEntry): bool =
     and (node.nodeState != None or boolValue(merged(cib.settings, emptyContext), "startup-fencing", true))
 
 fn pendingMigrationTarget(entries: list<OpHistoryEntry>): text? =
-  first([o.target ?? "" for o in entries where o.task == "migrate_to" and o.status == -1])
+  first([o.target ?? "" for o in entries where o.task == taskMigrateTo and o.status == statusPending])
 
 /// On a new ring, the `doubted` resources may have arrived at any member.
 fn rememberDoubts(inout memory: GateMemory, cib: Cib, doubted: set<text>, members: set<Node>) {
@@ -54,9 +56,9 @@ fn rememberDoubts(inout memory: GateMemory, cib: Cib, doubted: set<text>, member
 fn rememberOperation(inout memory: GateMemory, cluster: Cluster, job: Job, target: Node) {
   let slot = Slot(node: target, number: job.number)
   let slots = get(memory.unverified, job.name) ?? {}
-  if job.task == "migrate_to" { memory.unverified[job.name] := slots + { slot } }
+  if job.task == taskMigrateTo { memory.unverified[job.name] := slots + { slot } }
   if slot in slots
-    and (isProbe(job) or job.task in { "stop", "migrate_from" })
+    and (isProbe(job) or job.task in { taskStop, taskMigrateFrom })
     and not mayStillArrive(cluster, job, target) {
     memory.unverified :=
       if size(slots) == 1 then memory.unverified - { job.name } else memory.unverified + { job.name: slots - { slot } }
@@ -92,10 +94,11 @@ fn rememberTransition(inout memory: GateMemory, cluster: Cluster, neverQuorate: 
 
 /// The role that an entry shows its node to have had, or to have been admitted to. A failed probe shows none.
 fn provenRole(o: OpHistoryEntry): int =
-  if not isActionEntry(o) and not isMonitorEntry(o) or o.task == "stop" then stopped
-  else if o.task != "monitor" then if o.task == "promote" then promoted else started
-  else if o.status != 0 then stopped
-  else get({ 0: started, 190: started, 8: promoted, 191: promoted }, o.code) ?? stopped
+  if not isActionEntry(o) and not isMonitorEntry(o) or o.task == taskStop then stopped
+  else if o.task != taskMonitor then if o.task == taskPromote then promoted else started
+  else if o.status != statusDone then stopped
+  else if showsWorking(o.code) then roleShownBy(o.code)
+  else stopped
 
 fn holdersOf(memory: GateMemory, name: text, role: int, numbers: set<int?>): set<Slot> =
   { slot for slot, had in get(memory.held, name) ?? {} where had >= role and slot.number in numbers }

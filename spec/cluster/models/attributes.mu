@@ -1,5 +1,6 @@
 /// Transient node attributes under the controller: promotion scores across restarts and fencing, dampening, and notifications.
 
+use policy/ocf: taskPromote, taskStart
 use cluster/properties: SoundPlans, ActiveOnce, FreshScores, PromotedByScore, ScoreRequested
 use policy/cib: Promotion
 use cluster/controller: Controller
@@ -51,8 +52,8 @@ machine AttributeCalls {
     update(AttributeUpdate(node: self, name: "pingd", assignment: Assign(one()), private: private, dampen: Some(5s)))
   }
   on RunAgent(job) {
-    if job.task == "promote" { emit PromotedByScore(resource: job.name) }
-    if job.task == "start" and config.atStart { score(self) }
+    if job.task == taskPromote { emit PromotedByScore(resource: job.name) }
+    if job.task == taskStart and config.atStart { score(self) }
     when job.notifies is Some(key) and key.qualifier == "post" else "the operation is not a post-notification"
     notified := true
   }

@@ -1,6 +1,8 @@
 /// Small CIBs for the controller's models.
 
 use policy/cib: Cib, Location, NodeEntry, Operation, Order, Promotion, ResourceEntry, Ticket
+use policy/ocf: taskMonitor, taskPromote, taskStart
+use policy/state: promoted, promotableRoles, unknown
 use policy/values: NameValueSet, Rule, Value
 use cluster/messages: Cluster
 
@@ -41,7 +43,7 @@ fn trial(names: list<text>, fencing: bool, watched: list<int>): Cib =
         provider: "muster",
         type: "Trial",
         meta: [],
-        operations: [Operation(name: "monitor", interval: i, role: 0, values: {}, blocks: []) for i in watched]
+        operations: [Operation(name: taskMonitor, interval: i, role: unknown, values: {}, blocks: []) for i in watched]
       )
     ],
     constraints: [],
@@ -80,7 +82,7 @@ fn promotable(given: Cluster, notify: bool): Cluster {
 /// `web` depends on the ticket `shop`.
 fn ticketed(given: Cluster, loss: text): Cluster =
   given with {
-    cib: given.cib with { constraints: [RscTicket(Ticket(ticket: "shop", resource: 0, role: 0, loss: loss))] }
+    cib: given.cib with { constraints: [RscTicket(Ticket(ticket: "shop", resource: 0, role: unknown, loss: loss))] }
   }
 
 /// `web` has a recurring monitor.
@@ -100,7 +102,7 @@ fn unmanaged(given: Cluster): Cluster = withResourceOption(given, "is-managed", 
 fn redefined(given: Cluster, label: text): Cluster = withResourceOption(given, "definition", value(label, None, None))
 
 /// Adds the resource `address`, which starts after the promotion of the clone.
-fn withAddress(given: Cluster): Cluster = withAddressAfter(given, "promote")
+fn withAddress(given: Cluster): Cluster = withAddressAfter(given, taskPromote)
 fn withAddressAfter(inout given: Cluster, task: text) {
   given.cib.resources := append(given.cib.resources, cluster(true, []).cib.resources[0] with { name: "address" })
   let order = Order(
@@ -108,7 +110,7 @@ fn withAddressAfter(inout given: Cluster, task: text) {
     first: 0,
     firstTask: task,
     next: size(given.cib.resources) - 1,
-    nextTask: "start",
+    nextTask: taskStart,
     kind: Mandatory,
     symmetrical: None,
     requireAll: true
@@ -159,7 +161,7 @@ fn unpromoted(given: Cluster): Cluster {
 /// `web` as a promotable clone whose promoted role depends on the ticket `shop`, with `loss-policy=fence`.
 fn promotionTicketed(given: Cluster, notify: bool): Cluster {
   var cluster = promotable(given, notify)
-  cluster.cib.constraints := [RscTicket(Ticket(ticket: "shop", resource: 0, role: 4, loss: "fence"))]
+  cluster.cib.constraints := [RscTicket(Ticket(ticket: "shop", resource: 0, role: promoted, loss: "fence"))]
   return cluster
 }
 
@@ -176,7 +178,7 @@ fn preferring(inout given: Cluster, resource: int, node: text) {
   let location = Location(
     name: node,
     resource: resource,
-    role: 0,
+    role: unknown,
     rule: rule,
     score: 100,
     attribute: None,
@@ -188,7 +190,7 @@ fn preferring(inout given: Cluster, resource: int, node: text) {
 /// The promotable `web` has a monitor for each role.
 fn monitoredByRole(inout given: Cluster) {
   given.cib.resources[1].operations := [
-    Operation(name: "monitor", interval: 1_000 * role, role: role, values: {}, blocks: [])
-    for role in [3, 4]
+    Operation(name: taskMonitor, interval: 1_000 * role, role: role, values: {}, blocks: [])
+    for role in promotableRoles
   ]
 }

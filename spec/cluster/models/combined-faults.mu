@@ -3,6 +3,7 @@
 ///
 /// Models with restarts bound the number of rings, because a node that always returns before the fence device acts is fenced for ever.
 
+use policy/ocf: taskNotify
 use cluster/properties: SoundPlans, ActiveOnce, ChangesKept, FencedIsOff, placesOf, recovered
 use cluster/disruptions: NoNeedlessDisruption
 use cluster/models/cibs: sized, bare, promotable, inMaintenance, withDisabled, withOption
@@ -334,7 +335,7 @@ model PairFailingNotify of ClusterGuarantees {
   nodes members: 2 {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: promotable(sized(2), true) },
-    Trials { instances: 2, broken: { "notify" } },
+    Trials { instances: 2, broken: { taskNotify } },
     Console { base: promotable(sized(2), true) }
   }
   world {

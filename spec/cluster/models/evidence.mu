@@ -1,6 +1,8 @@
 /// Checks the guarantees of `cluster/properties` on recorded traces. A trace does not show the machines' real state, so these monitors
 /// infer it from the agents' results.
 
+use policy/ocf: exitNotRunning, exitOk, exitPromoted, statusDone, taskDemote, taskMonitor, taskNotify, taskPromote,
+  taskStart, taskStop
 use totem/recording: Unrecorded
 use totem/types: Regular
 use cluster/properties: Activity, Role, activated, deactivated, withinLimit
@@ -66,17 +68,18 @@ monitor RecordedActivity {
     crashed := {}
   }
   on Finished(job, ending) at node {
-    when ending.status == 0 and job.task != "notify" else "the result shows nothing about the resource's state"
+    when ending.status == statusDone and job.task != taskNotify
+      else "the result shows nothing about the resource's state"
     let started = Role(resource: job.name, promoted: false)
     let primary = started with { promoted: true }
-    let role = if job.task == "promote" or ending.code == 8 then primary else started
+    let role = if job.task == taskPromote or ending.code == exitPromoted then primary else started
     declaredOff := deactivated(declaredOff, { started, primary }, node)
-    if ending.code == 7 or job.task == "stop" and ending.code == 0 {
+    if ending.code == exitNotRunning or job.task == taskStop and ending.code == exitOk {
       active := deactivated(active, { started, primary }, node)
-    } else if ending.code in { 0, 8 } {
+    } else if ending.code in { exitOk, exitPromoted } {
       active := activated(deactivated(active, { primary }, node), role, node)
       let most = get(limits, node) ?? latest
-      when job.task in { "start", "promote" } and role in keys(most)
+      when job.task in { taskStart, taskPromote } and role in keys(most)
         else "the resource was only found active, or has no limit"
       assert once: withinLimit(active, role, most[role])
     }
@@ -140,9 +143,14 @@ monitor RecordedActivity {
     when replica.cluster.cib.quorate else "the node may have been fenced by isolation"
     for h in own.histories {
       if lastAction(h.entries) is Some(last)
-        and last.task in { "start", "promote", "demote", "monitor" }
-        and forall o in h.entries: o.status == 0 and o.code in { 0, 8 } and not o.isLastFailure {
-        active := activated(active, Role(resource: h.name, promoted: last.task == "promote" or last.code == 8), node)
+        and last.task in { taskStart, taskPromote, taskDemote, taskMonitor }
+        and forall o in h.entries:
+          o.status == statusDone and o.code in { exitOk, exitPromoted } and not o.isLastFailure {
+        active := activated(
+          active,
+          Role(resource: h.name, promoted: last.task == taskPromote or last.code == exitPromoted),
+          node
+        )
       }
     }
   }
@@ -181,7 +189,7 @@ monitor RecordedFencing {
     assert staysAway: node not in keys(survivors) or survivors[node] not in members
   }
   on Finished(job, ending) at node {
-    assert runsNothing: node not in keys(survivors) or job.interval == 0 or ending.code not in { 0, 8 }
+    assert runsNothing: node not in keys(survivors) or job.interval == 0 or ending.code not in { exitOk, exitPromoted }
   }
   on ReadyToExit at node { assert neverExits: node not in keys(survivors) }
 }

@@ -2,6 +2,8 @@
 /// with the nearest case that is admitted.
 
 use policy/cib: Location
+use policy/ocf: exitError, exitNotInstalled, exitNotRunning, exitOk, statusDone, taskDemote, taskMigrateFrom,
+  taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
 use policy/scores: infinity
 use cluster/gate: GateView, Refusal, refusalOf
 use cluster/gate/memory: emptyMemory, rememberDoubts, rememberOperation, rememberTransition
@@ -16,11 +18,11 @@ use cluster/models/pairwise/features: numeric
 use cluster/models/unowned: withReplica
 use cluster/models/world: probe
 
-fn jobFor(task: text): Job = if task == "monitor" then probe else probe with { task: task, expected: 0 }
+fn jobFor(task: text): Job = if task == taskMonitor then probe else probe with { task: task, expected: exitOk }
 
 /// A quorate cluster that has found `web` stopped on all nodes.
 fn probed(given: Cluster): GateView {
-  let history = withAgentResult(emptyHistory, probe, AgentResult(status: 0, code: 7, at: 0), true)
+  let history = withAgentResult(emptyHistory, probe, AgentResult(status: statusDone, code: exitNotRunning, at: 0), true)
   let cib = given.cib with { quorate: true, nodes: [asOnline(n, history) for n in given.cib.nodes] }
   return GateView(cluster: given with { cib: cib }, rebooting: {}, excused: {}, memory: emptyMemory)
 }
@@ -29,17 +31,17 @@ fn probed(given: Cluster): GateView {
 fn ran(inout view: GateView, node: Node, task: text, code: int?) {
   let h = view.cluster.hosts[node]
   let job = jobFor(task)
-  rememberOperation(view.memory, view.cluster, job, if task == "migrate_to" then 2 else node)
+  rememberOperation(view.memory, view.cluster, job, if task == taskMigrateTo then 2 else node)
   var history = withPendingOperation(nodeHistoryOf(view.cluster.cib.nodes[h]), job)
-  if task == "migrate_to" {
+  if task == taskMigrateTo {
     history := withMigrationRoute(history, job, Route(source: "a", target: "b"), view.cluster.cib)
   }
   if code is Some(exit) {
-    history := withAgentResult(history, job, AgentResult(status: 0, code: exit, at: 0), true)
+    history := withAgentResult(history, job, AgentResult(status: statusDone, code: exit, at: 0), true)
   }
   view.cluster.cib.nodes[h] := withNodeHistory(view.cluster.cib.nodes[h], history)
 }
-fn running(given: Cluster): GateView = ran(probed(given), 1, "start", Some(0))
+fn running(given: Cluster): GateView = ran(probed(given), 1, taskStart, Some(exitOk))
 
 fn thirdLost(inout view: GateView) {
   view.cluster.cib.nodes[2] := asLost(view.cluster.cib.nodes[2])
@@ -62,7 +64,7 @@ fn recovering(inout view: GateView, task: text, newcomers: set<Node>) {
   thirdLost(view)
   view.cluster.cib.quorate := false
   rememberTransition(view.memory, view.cluster, newcomers)
-  ran(view, 1, task, Some(0))
+  ran(view, 1, task, Some(exitOk))
 }
 
 /// Node 3 is a satellite, for which `web` has a location.
@@ -82,9 +84,9 @@ fn twoOfThree(unique: bool): Cluster {
 }
 
 fn verdict(view: GateView, node: Node, task: text): Refusal? =
-  refusalOf(view, node, jobFor(task), if task == "migrate_to" then 2 else node)
+  refusalOf(view, node, jobFor(task), if task == taskMigrateTo then 2 else node)
 fn startOf(view: GateView, name: text, number: int?): Refusal? =
-  refusalOf(view, 1, jobFor("start") with { name: name, number: number }, 1)
+  refusalOf(view, 1, jobFor(taskStart) with { name: name, number: number }, 1)
 
 /// A refusal, the one that is expected, and the verdict on the case that must be admitted.
 fn differ(refused: Refusal?, expected: Refusal, admitted: Refusal?): bool =
@@ -93,125 +95,134 @@ fn differ(refused: Refusal?, expected: Refusal, admitted: Refusal?): bool =
 fn wrongExamples(): set<text> {
   let plain = probed(sized(3))
   let guest = running(migrating(sized(3)))
-  let master = ran(running(promotable(sized(3), false)), 2, "start", Some(0))
+  let master = ran(running(promotable(sized(3), false)), 2, taskStart, Some(exitOk))
   let needing = probed(ticketed(sized(3), "stop"))
   let banned = probed(located(-infinity, "always"))
   let held = running(frozen(sized(3)))
-  let unfenced = ran(running(withOption(promotable(sized(3), false), "stonith-enabled", false)), 2, "start", Some(0))
+  let unfenced = ran(
+    running(withOption(promotable(sized(3), false), "stonith-enabled", false)),
+    2,
+    taskStart,
+    Some(exitOk)
+  )
   let examples = {
     "another agent": differ(
-      refusalOf(plain, 1, jobFor("start") with { type: "Other" }, 1),
+      refusalOf(plain, 1, jobFor(taskStart) with { type: "Other" }, 1),
       NotConfigured,
-      verdict(plain, 1, "start")
+      verdict(plain, 1, taskStart)
     ),
     "an instance beyond clone-max": startOf(probed(twoOfThree(true)), "web", Some(2)) == Some(NotConfigured),
-    "a promotion of a primitive": differ(verdict(guest, 1, "promote"), NotConfigured, verdict(master, 1, "promote")),
+    "a promotion of a primitive": differ(
+      verdict(guest, 1, taskPromote),
+      NotConfigured,
+      verdict(master, 1, taskPromote)
+    ),
     "no allow-migrate": differ(
-      verdict(running(sized(3)), 1, "migrate_to"),
+      verdict(running(sized(3)), 1, taskMigrateTo),
       NotMigratable,
-      verdict(guest, 1, "migrate_to")
+      verdict(guest, 1, taskMigrateTo)
     ),
     "a migration with a ticket": verdict(
       withTicket(running(migrating(ticketed(sized(3), "stop"))), false),
       1,
-      "migrate_to"
+      taskMigrateTo
     )
       == Some(NotMigratable),
     "a failed first half": differ(
-      verdict(ran(guest, 1, "migrate_to", Some(1)), 2, "migrate_from"),
+      verdict(ran(guest, 1, taskMigrateTo, Some(exitError)), 2, taskMigrateFrom),
       NoMigrationToComplete,
-      verdict(ran(guest, 1, "migrate_to", Some(0)), 2, "migrate_from")
+      verdict(ran(guest, 1, taskMigrateTo, Some(exitOk)), 2, taskMigrateFrom)
     ),
     "an offline node": differ(
-      verdict(thirdShutDown(plain), 3, "start"),
+      verdict(thirdShutDown(plain), 3, taskStart),
       NodeUnavailable,
-      verdict(thirdShutDown(plain), 1, "start")
+      verdict(thirdShutDown(plain), 1, taskStart)
     ),
-    "a rebooting node": verdict(plain with { rebooting: { 1 } }, 1, "start") == Some(NodeUnavailable),
+    "a rebooting node": verdict(plain with { rebooting: { 1 } }, 1, taskStart) == Some(NodeUnavailable),
     "a banned satellite": differ(
-      verdict(banned, 3, "start"),
+      verdict(banned, 3, taskStart),
       NodeUnavailable,
-      verdict(probed(located(0, "exclusive")), 3, "start")
+      verdict(probed(located(0, "exclusive")), 3, taskStart)
     ),
-    "a pending stop": verdict(ran(guest, 1, "stop", None), 1, "start") == Some(ActionPending),
-    "a promotion without a start": verdict(master, 3, "promote") == Some(WrongRole),
+    "a pending stop": verdict(ran(guest, 1, taskStop, None), 1, taskStart) == Some(ActionPending),
+    "a promotion without a start": verdict(master, 3, taskPromote) == Some(WrongRole),
     "a ticket on standby": differ(
-      verdict(withTicket(needing, true), 1, "start"),
+      verdict(withTicket(needing, true), 1, taskStart),
       WithoutTicket("shop"),
-      verdict(withTicket(needing, false), 1, "start")
+      verdict(withTicket(needing, false), 1, taskStart)
     ),
     "a granted ticket": startOf(withTicket(probed(withReplica(sized(3))), false), "replica", None)
       == Some(TicketIsGranted("shop")),
     "a failed probe without quorum": differ(
-      verdict(recovering(ran(held, 1, "monitor", Some(1)), "stop", {}), 1, "start"),
+      verdict(recovering(ran(held, 1, taskMonitor, Some(exitError)), taskStop, {}), 1, taskStart),
       WithoutQuorum,
-      verdict(recovering(held, "stop", {}), 2, "start")
+      verdict(recovering(held, taskStop, {}), 2, taskStart)
     ),
     "a promotion under demote": verdict(
       recovering(
-        ran(running(withQuorumPolicy(promotable(sized(3), false), "demote")), 1, "promote", Some(0)),
-        "demote",
+        ran(running(withQuorumPolicy(promotable(sized(3), false), "demote")), 1, taskPromote, Some(exitOk)),
+        taskDemote,
         {}
       ),
       1,
-      "promote"
+      taskPromote
     )
       == Some(WithoutQuorum),
     "a newcomer": differ(
-      verdict(recovering(held, "stop", { 2 }), 2, "start"),
+      verdict(recovering(held, taskStop, { 2 }), 2, taskStart),
       WithoutQuorum,
-      verdict(recovering(held, "stop", { 1 }), 1, "start")
+      verdict(recovering(held, taskStop, { 1 }), 1, taskStart)
     ),
     "a further instance without quorum": differ(
-      verdict(recovering(running(frozen(twoOfThree(false))), "start", {}), 2, "start"),
+      verdict(recovering(running(frozen(twoOfThree(false))), taskStart, {}), 2, taskStart),
       MayBeActiveOn({ 1 }),
-      verdict(running(twoOfThree(false)), 2, "start")
+      verdict(running(twoOfThree(false)), 2, taskStart)
     ),
     "a lost node": differ(
-      verdict(thirdLost(plain), 1, "start"),
+      verdict(thirdLost(plain), 1, taskStart),
       MayBeActiveOn({ 3 }),
-      verdict(thirdLost(probed(withResourceOption(sized(3), "requires", value("quorum", None, None)))), 1, "start")
+      verdict(thirdLost(probed(withResourceOption(sized(3), "requires", value("quorum", None, None)))), 1, taskStart)
     ),
     "a satellite in its grace period": differ(
-      verdict(thirdLost(plain) with { excused: { 3 } }, 1, "start"),
+      verdict(thirdLost(plain) with { excused: { 3 } }, 1, taskStart),
       MayBeActiveOn({ 3 }),
-      verdict(thirdLost(banned) with { excused: { 3 } }, 1, "start")
+      verdict(thirdLost(banned) with { excused: { 3 } }, 1, taskStart)
     ),
     "an unprobed node": differ(
-      verdict(thirdUnprobed(plain), 1, "start"),
+      verdict(thirdUnprobed(plain), 1, taskStart),
       MayBeActiveOn({ 3 }),
-      verdict(thirdUnprobed(probed(located(0, "never"))), 1, "start")
+      verdict(thirdUnprobed(probed(located(0, "never"))), 1, taskStart)
     ),
     "a resource in a container": verdict(
       thirdUnprobed(probed(withResourceOption(sized(3), "#container", numeric(0)))),
       1,
-      "start"
+      taskStart
     )
       == None,
     "a failed probe": differ(
-      verdict(ran(plain, 2, "monitor", Some(1)), 1, "start"),
+      verdict(ran(plain, 2, taskMonitor, Some(exitError)), 1, taskStart),
       MayBeActiveOn({ 2 }),
-      verdict(ran(plain, 2, "monitor", Some(5)), 1, "start")
+      verdict(ran(plain, 2, taskMonitor, Some(exitNotInstalled)), 1, taskStart)
     ),
     "a probe before the fencing of a possible source": differ(
-      verdict(thirdShutDown(ran(thirdLost(inDoubt(plain)), 2, "monitor", Some(7))), 1, "start"),
+      verdict(thirdShutDown(ran(thirdLost(inDoubt(plain)), 2, taskMonitor, Some(exitNotRunning))), 1, taskStart),
       MayBeActiveOn({ 2 }),
-      verdict(ran(inDoubt(plain), 2, "monitor", Some(7)), 1, "start")
+      verdict(ran(inDoubt(plain), 2, taskMonitor, Some(exitNotRunning)), 1, taskStart)
     ),
     "the ends of a failed migration": differ(
-      verdict(ran(running(twoOfThree(false)), 1, "migrate_to", Some(1)), 3, "start"),
+      verdict(ran(running(twoOfThree(false)), 1, taskMigrateTo, Some(exitError)), 3, taskStart),
       MayBeActiveOn({ 1, 2 }),
-      verdict(ran(running(twoOfThree(false)), 1, "migrate_to", None), 3, "start")
+      verdict(ran(running(twoOfThree(false)), 1, taskMigrateTo, None), 3, taskStart)
     ),
     "a failed demotion": differ(
-      verdict(ran(master, 1, "demote", Some(1)), 2, "promote"),
+      verdict(ran(master, 1, taskDemote, Some(exitError)), 2, taskPromote),
       MayBeActiveOn({ 1 }),
-      verdict(ran(master, 1, "demote", Some(0)), 2, "promote")
+      verdict(ran(master, 1, taskDemote, Some(exitOk)), 2, taskPromote)
     ),
     "a failed stop after a failed demotion": differ(
-      verdict(ran(ran(unfenced, 1, "demote", Some(1)), 1, "stop", Some(1)), 2, "promote"),
+      verdict(ran(ran(unfenced, 1, taskDemote, Some(exitError)), 1, taskStop, Some(exitError)), 2, taskPromote),
       MayBeActiveOn({ 1 }),
-      verdict(ran(unfenced, 1, "stop", Some(1)), 2, "promote")
+      verdict(ran(unfenced, 1, taskStop, Some(exitError)), 2, taskPromote)
     )
   }
   return { name for name, right in examples where not right }

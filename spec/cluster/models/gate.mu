@@ -1,5 +1,7 @@
 /// Checks `cluster/gate` against a faulty scheduler, and the comparison of plans against a faulty replica.
 
+use policy/ocf: exitError, exitOk, statusDone, taskAsyncmon, taskDemote, taskMigrateTo, taskMonitor, taskPromote,
+  taskStart, taskStop
 use cluster/controller: Controller
 use cluster/executor: Executor
 use cluster/fence-scheduler: FenceScheduler
@@ -17,8 +19,8 @@ use cluster/models/pairwise/features: Features, clusterWith
 use cluster/models/pairwise/properties: Pairwise
 use cluster/models/world: Command, Console, Controlled, FragileDisk, OperatorRequest, Trials, probe
 
-fn startWeb(): Job = probe with { task: "start", expected: 0 }
-fn promoteWeb(): Job = startWeb() with { task: "promote" }
+fn startWeb(): Job = probe with { task: taskStart, expected: exitOk }
+fn promoteWeb(): Job = startWeb() with { task: taskPromote }
 
 monitor Refusals {
   state {
@@ -27,7 +29,7 @@ monitor Refusals {
   on ActivationRefused at node { any := true }
 }
 
-const failingStop: Features = Features(failing: "stop", quorumPolicy: "freeze")
+const failingStop: Features = Features(failing: taskStop, quorumPolicy: "freeze")
 
 /// Beside its graphs, the scheduler proposes a start on any node at any moment, with or without a fault.
 model ArbitraryStart of Pairwise {
@@ -42,7 +44,7 @@ model ArbitraryStart of Pairwise {
   sometimes admits: 3.proposed and not Refusals.any and exists run in 3.agents: run.node == 2 and run.job == startWeb()
 }
 
-const failingDemotion: Features = Features(promotion: "score", failing: "demote")
+const failingDemotion: Features = Features(promotion: "score", failing: taskDemote)
 
 /// It also proposes promotions.
 model ArbitraryPromotion of ArbitraryStart {
@@ -55,7 +57,7 @@ model ArbitraryPromotion of ArbitraryStart {
   }
 }
 
-const failingMigration: Features = Features(migration: true, failing: "migrate_to", slowNode: 2)
+const failingMigration: Features = Features(migration: true, failing: taskMigrateTo, slowNode: 2)
 
 /// The resource migrates meanwhile.
 model ArbitraryStartInMigration of ArbitraryStart {
@@ -86,7 +88,7 @@ model FrozenProbe of ClusterGuarantees {
   nodes members: 1 of Controlled {
     RoomPort { room: 2, quorum: 2 },
     Controller { initial: frozen(sized(3)) },
-    Trials { broken: { "monitor" } }
+    Trials { broken: { taskMonitor } }
   }
   nodes room: 1 of Rooms
   monitors ActiveOnce, SoundPlans
@@ -120,7 +122,7 @@ signal Mislead
 machine Misleader {
   on Mislead {
     emit Announced(
-      OperationResult(startWeb() with { task: "asyncmon" }, AgentResult(status: 0, code: 1, at: 0)),
+      OperationResult(startWeb() with { task: taskAsyncmon }, AgentResult(status: statusDone, code: exitError, at: 0)),
       from: 1
     )
   }

@@ -1,5 +1,6 @@
 /// Checks tickets within one site: the dependent resources stop when a lease expires or the ticket is revoked.
 
+use policy/ocf: taskDemote, taskStop
 use cluster/models/cibs: promotionTicketed, sized, ticketed, unpromoted, withStuck
 use cluster/models/world: Controlled, Fail, Command, OperatorRequest
 use cluster/models/abstract-ring: Rooms, DaemonExited, Unplug, Kill
@@ -41,7 +42,7 @@ model LeaseBesideStuck of ClusterGuarantees {
 model LeaseDeadman of LeaseBesideStuck {
   nodes members {
     Controller { initial: ticketed(sized(1), "fence") },
-    Trials { broken: { "stop" } },
+    Trials { broken: { taskStop } },
     Console { base: withStuck(ticketed(sized(1), "fence")) }
   }
   world {
@@ -57,7 +58,7 @@ model LeaseFailedDemotion of ClusterGuarantees {
   nodes members: 1 {
     RoomPort { room: 2, quorum: 1 },
     Controller { initial: promotionTicketed(sized(1), false) },
-    Trials { broken: { "demote" } },
+    Trials { broken: { taskDemote } },
     Console { base: unpromoted(promotionTicketed(sized(1), false)) }
   }
   world {

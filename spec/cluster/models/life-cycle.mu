@@ -3,6 +3,8 @@
 ///
 /// The models named `…Before` use protocol 8, which takes the CIB's names and every folder as given, and show the faults.
 
+use policy/ocf: exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop
+use policy/state: unknown
 use cluster/properties: SoundPlans
 use totem/types: Ring, Regular, SyncDone
 use votequorum/messages: QuorumChanged
@@ -59,7 +61,7 @@ fn cibWith(source: text, names: list<text>, hosts: map<Node, int>): Cluster {
       Location(
         name: "",
         resource: 0,
-        role: 0,
+        role: unknown,
         rule: Known(true),
         score: 0,
         attribute: Some("liked"),
@@ -202,11 +204,18 @@ machine Installation {
     }
   }
   on RunAgent(job) {
-    if job.task != "monitor" {
-      active := job.task == "start"
+    if job.task != taskMonitor {
+      active := job.task == taskStart
       emit MachineRuns(name, active)
     }
-    emit AgentExited(job, ending: AgentResult(status: 0, code: if active or job.task == "stop" then 0 else 7, at: 0))
+    emit AgentExited(
+      job,
+      ending: AgentResult(
+        status: statusDone,
+        code: if active or job.task == taskStop then exitOk else exitNotRunning,
+        at: 0
+      )
+    )
   }
   on FencingWanted(node, request) {
     targets[node] := request.name

@@ -1,5 +1,7 @@
 /// Live migration under faults. The guest travels over a network of its own, which works while the ring is partitioned.
 
+use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskExpect, taskMigrateFrom, taskMigrateTo, taskMonitor,
+  taskReloadAgent, taskStart, taskStop
 use cluster/properties: SoundPlans, PoweredOff, PoweredOn
 use cluster/controller: Controller
 use cluster/agent-calls: activeRecordAfter, usesRecordedCall
@@ -47,26 +49,26 @@ machine Hypervisors {
   on GuestCall(job, target, definition) from peer {
     when peer not in unpowered else "it has no power"
     let found = peer in guests and definition == startedAs
-    var code = 0
+    var code = exitOk
     match job.task {
-      "start" => {
+      t where t == taskStart => {
         overlooked := guests != {}
         guests := guests + { peer }
         starts := starts + 1
         startedAs := definition
       }
-      "reload-agent" => reloaded := true
-      "stop" => if found { guests := guests - { peer } }
-      "migrate_to" => if peer in guests and target not in unpowered {
+      t where t == taskReloadAgent => reloaded := true
+      t where t == taskStop => if found { guests := guests - { peer } }
+      t where t == taskMigrateTo => if peer in guests and target not in unpowered {
         guests := guests - { peer } + { target }
       } else {
-        code := 1
+        code := exitError
       }
-      _ => code := if found then 0 else 7
+      _ => code := if found then exitOk else exitNotRunning
     }
-    if failing and job.task in { "migrate_to", "migrate_from" } {
+    if failing and job.task in { taskMigrateTo, taskMigrateFrom } {
       failing := false
-      code := 1
+      code := exitError
     }
     send GuestResult(job, code: code, definition: definition) to peer
   }
@@ -105,7 +107,7 @@ machine GuestAgent {
     emit SubmitRequest(id: 0, order: Configure(cluster: without, changed: {}))
   }
   on Evacuate { emit Command(wish: Standby) }
-  on Execute(job, action) { reprobing := job.task == "monitor" and action < 0 }
+  on Execute(job, action) { reprobing := job.task == taskMonitor and action < 0 }
   on CompareParameters(job) {
     emit ParametersCompared(
       job,
@@ -114,28 +116,28 @@ machine GuestAgent {
   }
   on RunAgent(job) {
     if job.name == "address" {
-      startedAddress := startedAddress or job.task == "start"
-      emit AgentExited(job, ending: AgentResult(status: 0, code: job.expected, at: 0))
+      startedAddress := startedAddress or job.task == taskStart
+      emit AgentExited(job, ending: AgentResult(status: statusDone, code: job.expected, at: 0))
       return
     }
     let asRecorded = reprobing or usesRecordedCall(job, job.class, job.provider, job.type)
     let definition = if asRecorded then recorded ?? planned else planned
     match job.task {
-      "expect" => end(job, 0, definition)
-      "migrate_to" => arm copies(job)
+      t where t == taskExpect => end(job, exitOk, definition)
+      t where t == taskMigrateTo => arm copies(job)
       _ => send GuestCall(job, target: self, definition: if config.reloads then "" else definition) to config.room
     }
   }
   on copies(job) { send GuestCall(job, target: target, definition: planned) to config.room }
   on GuestResult(job, code, definition) { end(job, code, definition) }
   routine end(job: Job, code: int, definition: text) {
-    match activeRecordAfter(job.task, job.interval, 0, code, recorded != None) {
+    match activeRecordAfter(job.task, job.interval, statusDone, code, recorded != None) {
       Remember => recorded := Some(definition)
       Forget => recorded := None
       Keep => ignore "the record stays"
     }
     reprobing := false
-    emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
+    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
   }
 }
 
@@ -238,7 +240,7 @@ model MigrationRedefinedUnseen of MigrationRedefinedSourceLost {
 }
 
 /// The guest, and an address that is ordered after it. Both start on node 1.
-fn withDependent(count: int): Cluster = migrating(preferring(withAddressAfter(sized(count), "start"), 1, "a"))
+fn withDependent(count: int): Cluster = migrating(preferring(withAddressAfter(sized(count), taskStart), 1, "a"))
 
 /// One change moves the guest, and sets a parameter that it can reload. The reload follows the migration, and does not disturb that of
 /// the address.

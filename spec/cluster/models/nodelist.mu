@@ -1,6 +1,7 @@
 /// The nodelist and the real controller on three nodes, whose operator edits their files one by one. Node 3 is listed and
 /// delisted. Node 4 is in the CIB and node 5 is not; both are listed, and never start.
 
+use policy/ocf: statusDone
 use totem/types: Ring, Regular, SyncDone
 use votequorum/messages: QuorumChanged
 use cluster/outcomes: AgentResult
@@ -66,7 +67,7 @@ machine Surroundings {
     }
   }
   on RunAgent(job) {
-    emit AgentExited(job, ending: AgentResult(status: 0, code: job.expected, at: 0))
+    emit AgentExited(job, ending: AgentResult(status: statusDone, code: job.expected, at: 0))
   }
   on FencingWanted(node) {
     lost := lost + { node }

@@ -1,6 +1,7 @@
 /// Checks the fifth guarantee (`cluster/disruptions`) on an ordinary day: operators' commands, and resources that fail, recover, or are
 /// stopped and started by hand. The models derived from `ClusterGuarantees` (cluster/models/combined-faults) check it under faults.
 
+use policy/ocf: taskDemote, taskNotify, taskStart, taskStop
 use cluster/controller: Controller
 use cluster/disruptions: ConditionChanged, NoNeedlessDisruption
 use cluster/dry-runs: DryRunHolds
@@ -43,7 +44,7 @@ monitor NoEndlessNotifying {
     notifications: int = 0
   }
   on Execute(job) at node {
-    notifications := if job.task == "notify" then notifications + 1 else 0
+    notifications := if job.task == taskNotify then notifications + 1 else 0
     assert makesProgress: notifications <= 12
   }
 }
@@ -55,7 +56,7 @@ model UnfencingInCycle of ClusterGuarantees {
     RoomPort { room: 3, quorum: 1, all: 2, unfences: true },
     Controller { initial: promotable(sized(2), true) },
     Trials { instances: 2 },
-    Console { base: requiringUnfencing(withAddressAfter(promotable(sized(2), true), "start")) }
+    Console { base: requiringUnfencing(withAddressAfter(promotable(sized(2), true), taskStart)) }
   }
   world {
     gone after DaemonExited
@@ -98,7 +99,7 @@ monitor NoSecondStart {
   on Deactivated at node { startedByHand := false }
   on Execute(job) at node {
     if job.interval == 0 { leftAlone := false }
-    assert noSecondStart: job.task != "start" or not startedByHand
+    assert noSecondStart: job.task != taskStart or not startedByHand
   }
 }
 
@@ -181,8 +182,8 @@ monitor RecoveredOnce {
   on ConditionChanged(condition) at node { hasFailed := hasFailed or condition == None }
   on Execute(job) at node {
     when job.name == "web" else "it is another resource"
-    assert recoveredOnce: job.task != "stop" or hasFailed
-    if job.task == "start" { hasFailed := false }
+    assert recoveredOnce: job.task != taskStop or hasFailed
+    if job.task == taskStart { hasFailed := false }
   }
 }
 
@@ -200,7 +201,7 @@ model DemotedAfterRecovery of ClusterGuarantees {
     operator Command(wish in { Resume }) at members <= 2
   }
   monitors ActiveOnce, NoNeedlessDisruption, RecoveredOnce, SoundPlans
-  sometimes promotedAgain: 1.promoted and exists f in 1.own.failures: f.task == "demote"
+  sometimes promotedAgain: 1.promoted and exists f in 1.own.failures: f.task == taskDemote
   expect holds, distinct 4_534
 }
 

@@ -1,5 +1,6 @@
 /// Recovery hints under the real controller and scheduler, for a group of `base` and `service`, which depends on `base`.
 
+use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskSettle, taskStart, taskStop
 use cluster/properties: SoundPlans
 use policy/cib: ResourceEntry
 use policy/values: Value
@@ -39,7 +40,7 @@ machine GroupAgents {
   timer works(job: Job) = 100ms
 
   on RunAgent(job, notice) {
-    if job.task == "start" { expecting := expecting - { job.name } }
+    if job.task == taskStart { expecting := expecting - { job.name } }
     match notice {
       None => ignore "the operation is not a stop"
       Some(n) => {
@@ -47,23 +48,23 @@ machine GroupAgents {
         expecting := if n.planned == Local then expecting + { job.name } else expecting - { job.name }
       }
     }
-    if job.task == "monitor" {
-      end(job, if job.name in active then 0 else 7)
+    if job.task == taskMonitor {
+      end(job, if job.name in active then exitOk else exitNotRunning)
     } else {
       arm works(job)
     }
   }
   on works(job) {
     // Settling stops always fail here, since that must not matter.
-    let fails = job.task == "settle" or job.task == "start" and job.name == "base" and broken
+    let fails = job.task == taskSettle or job.task == taskStart and job.name == "base" and broken
     if not fails {
-      active := if job.task == "start" then active + { job.name } else active - { job.name }
+      active := if job.task == taskStart then active + { job.name } else active - { job.name }
     }
-    if job.task == "stop" and job.name in config.settling { emit SettlingRequested(job) }
-    end(job, if fails then 1 else 0)
+    if job.task == taskStop and job.name in config.settling { emit SettlingRequested(job) }
+    end(job, if fails then exitError else exitOk)
   }
   routine end(job: Job, code: int) {
-    emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
+    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
   }
 
   on BaseDies {
@@ -93,15 +94,15 @@ monitor Announcements {
       None => true
     }
     // R4: every stop has a hint, and no other operation has one.
-    assert onStopsOnly: (notice != None) == (job.task in { "stop", "settle" })
+    assert onStopsOnly: (notice != None) == (job.task in { taskStop, taskSettle })
     // R5: only an agent that asked for it gets a settling stop, and only one for each abandoned restart.
-    assert onlyIfAsked: job.task != "settle" or job.name == "service" and node in owed
-    if job.name == "service" and job.task in { "settle", "start" } { owed := owed - { node } }
+    assert onlyIfAsked: job.task != taskSettle or job.name == "service" and node in owed
+    if job.name == "service" and job.task in { taskSettle, taskStart } { owed := owed - { node } }
   }
   on Announce(msg) at node {
     // R5: a settling stop is not recorded in the CIB, so it cannot affect the scheduler.
     assert changesNothing: match msg {
-      OperationResult(job, _) => job.task != "settle"
+      OperationResult(job, _) => job.task != taskSettle
       _ => true
     }
   }

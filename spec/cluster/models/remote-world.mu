@@ -1,6 +1,8 @@
 /// The controller's environment with one satellite. Adoption is reduced to the guarantees of `satellite/satellite`: the first member of
 /// a quorate ring connects, and the satellite refuses a parent from an earlier ring than that of its last parent.
 
+use policy/ocf: taskStart, taskStop
+use policy/state: unknown
 use totem/types: Ring, Regular
 use votequorum/messages: QuorumChanged
 use satellite/satellite: Attached, Detached, Linked, Unlinked, SequenceNumber
@@ -35,7 +37,15 @@ fn withSatellite(members: int): Cluster {
 fn besideSatellite(members: int): Cluster {
   var cluster = withSatellite(members)
   let there: Rule = Attribute(name: "#satellite", test: Defined, than: value("", None, None), as: Text)
-  let ban = Location(name: "", resource: 0, role: 0, rule: there, score: -infinity, attribute: None, discovery: "")
+  let ban = Location(
+    name: "",
+    resource: 0,
+    role: unknown,
+    rule: there,
+    score: -infinity,
+    attribute: None,
+    discovery: ""
+  )
   cluster.cib.constraints := [RscLocation(ban)]
   return cluster
 }
@@ -158,8 +168,8 @@ monitor OnSatellite {
   }
   on RunAgent(job) at node {
     when node == outpost else "it is a member"
-    assert startedOnce: job.task != "start" or not running
-    if job.task == "stop" { stopped := true }
+    assert startedOnce: job.task != taskStart or not running
+    if job.task == taskStop { stopped := true }
   }
   on Activated at node {
     when node == outpost else "it is a member"

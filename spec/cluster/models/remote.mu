@@ -1,5 +1,6 @@
 /// A resource on a satellite, beside two members.
 
+use policy/ocf: taskStart
 use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff
 use cluster/remote-executor: ShutDownSatellite
 use cluster/steps: inFlight, taskOf
@@ -74,7 +75,7 @@ model RemoteUnrelated of RemoteRules {
   sometimes meanwhile:
     4.Controller.inGracePeriod == { 1 }
       and not 4.Controller.aborted
-      and exists s in inFlight(4.Controller.steps): taskOf(s) == "start"
+      and exists s in inFlight(4.Controller.steps): taskOf(s) == taskStart
   expect holds, distinct 44_100
 }
 

@@ -1,5 +1,7 @@
 /// Checks that the controller comes to rest, and places resources only by what it knows, with several resources whose agents end at once.
 
+use policy/ocf: exitError, exitNotRunning, exitOk, statusDone, taskMonitor, taskPromote, taskStart, taskStop
+use policy/state: unknown
 use cluster/properties: SoundPlans
 use policy/cib: Location, Order, Ticket
 use policy/scores: infinity
@@ -42,19 +44,19 @@ machine PromptAgents {
 
   on Reconfigured(cluster) { configured := labelIn(cluster) }
   on RunAgent(job) {
-    if job.task == "start" { active := active + { job.name } }
-    if job.task == "stop" {
+    if job.task == taskStart { active := active + { job.name } }
+    if job.task == taskStop {
       active := active - { job.name }
       stops := append(stops, job.name)
     }
-    if job.task == "promote" { promotions := promotions + 1 }
+    if job.task == taskPromote { promotions := promotions + 1 }
     if isProbe(job) { probedBy := probedBy + { job.type } }
-    if job.name == "web" and (job.task == "start" or isAdoptingProbe(job)) {
+    if job.name == "web" and (job.task == taskStart or isAdoptingProbe(job)) {
       recorded := configured
     }
-    if config.publishes and job.name == "web" and job.task in { "start", "stop" } {
+    if config.publishes and job.name == "web" and job.task in { taskStart, taskStop } {
       writing := Some(job)
-      let assignment = if job.task == "start" then Assign(AttributeValue(exact: "1", parsed: valueOne)) else Unset
+      let assignment = if job.task == taskStart then Assign(AttributeValue(exact: "1", parsed: valueOne)) else Unset
       emit UpdateAttribute(id: 1, update: AttributeUpdate(node: self, name: "up", assignment: assignment))
     } else {
       end(job)
@@ -67,9 +69,10 @@ machine PromptAgents {
     end(job)
   }
   routine end(job: Job) {
-    let fails = job.task == "promote" and self in config.faulty and promotions <= config.failedPromotions
-    let code = if fails then 1 else if job.task == "monitor" and job.name not in active then 7 else 0
-    emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
+    let fails = job.task == taskPromote and self in config.faulty and promotions <= config.failedPromotions
+    let code =
+      if fails then exitError else if job.task == taskMonitor and job.name not in active then exitNotRunning else exitOk
+    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
   }
   on CompareParameters(job) {
     emit ParametersCompared(job, change: if recorded == configured then Same else Restarting)
@@ -83,9 +86,9 @@ fn startOrder(first: int, next: int): Order =
   Order(
     name: "order",
     first: first,
-    firstTask: "start",
+    firstTask: taskStart,
     next: next,
-    nextTask: "start",
+    nextTask: taskStart,
     kind: Mandatory,
     symmetrical: None,
     requireAll: true
@@ -111,7 +114,7 @@ fn behindUnrunnableInstance(): Cluster {
       constraints: [
         RscOrder(startOrder(1, 3)),
         RscOrder(startOrder(3, 0)),
-        RscTicket(Ticket(ticket: "shop", resource: 5, role: 0, loss: "stop"))
+        RscTicket(Ticket(ticket: "shop", resource: 5, role: unknown, loss: "stop"))
       ]
     }
   }
@@ -166,7 +169,7 @@ fn needingAttribute(inout given: Cluster) {
   let location = Location(
     name: "up",
     resource: 1,
-    role: 0,
+    role: unknown,
     rule: rule,
     score: -infinity,
     attribute: None,

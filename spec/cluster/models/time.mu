@@ -2,6 +2,8 @@
 
 use policy/cib: Calendar, Location
 use policy/dates: DateExpression, Instant, LocalTime, holdsAt
+use policy/ocf: taskStop
+use policy/state: unknown
 use policy/values: Rule
 use cluster/calendar: calendarOf, timeOfCompilation
 use cluster/controller: Controller
@@ -65,7 +67,7 @@ fn bannedForAWhile(inout given: Cluster) {
   let preference = Location(
     name: "a",
     resource: 0,
-    role: 0,
+    role: unknown,
     rule: onFirst,
     score: 100,
     attribute: None,
@@ -238,7 +240,7 @@ model ExpiryDuringFencing of ClusterGuarantees {
   nodes members: 2 of Timed {
     RoomPort { room: 3, quorum: 1, all: 2 },
     Controller { initial: withResourceOption(monitored(sized(2)), "failure-timeout", value("", None, Some(5_000))) },
-    Trials { endTime: 1_000, broken: { "stop" } }
+    Trials { endTime: 1_000, broken: { taskStop } }
   }
   nodes room: 1 of Rooms
   world {

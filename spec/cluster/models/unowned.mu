@@ -1,5 +1,7 @@
 /// A site in which `web` needs the ticket `shop`, and `replica` may run only while the site does not own it.
 
+use policy/ocf: exitNotRunning, exitOk, statusDone, taskMonitor, taskStart, taskStop
+use policy/state: unknown
 use cluster/properties: SoundPlans
 use cluster/controller: Controller
 use cluster/messages: Cluster, RunAgent, AgentExited
@@ -17,7 +19,7 @@ use cluster/models/abstract-ring: RoomPort, Rooms, Gone, DaemonExited, Kill
 fn withReplica(given: Cluster): Cluster = withOpposite(given, "replica")
 fn withOpposite(given: Cluster, name: text): Cluster {
   var cib = ticketed(given, "stop").cib
-  let replica = Ticket(ticket: "shop", resource: size(cib.resources), role: 0, loss: "")
+  let replica = Ticket(ticket: "shop", resource: size(cib.resources), role: unknown, loss: "")
   cib.resources := append(cib.resources, cib.resources[0] with { name: name })
   cib.constraints := append(cib.constraints, Unowned(replica))
   return given with { cib: cib }
@@ -31,14 +33,14 @@ machine TwoAgents {
   timer takes(job: Job) = 1s
 
   on RunAgent(job) {
-    if job.task == "start" { services := services + { job.name } }
+    if job.task == taskStart { services := services + { job.name } }
     if job.interval == 0 { arm takes(job) } else { finish(job) }
   }
   on takes(job) { finish(job) }
   routine finish(job: Job) {
-    if job.task == "stop" { services := services - { job.name } }
-    let code = if job.task != "monitor" or job.name in services then 0 else 7
-    emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: 0))
+    if job.task == taskStop { services := services - { job.name } }
+    let code = if job.task != taskMonitor or job.name in services then exitOk else exitNotRunning
+    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: 0))
   }
 }
 

@@ -1,5 +1,6 @@
 /// Whole nodes with resources. Recorded runs are checked against these models, which have too many states to explore.
 
+use policy/ocf: taskStop
 use cluster/stacks: CorosyncController, CorosyncRemote, CorosyncWhole
 use satellite/stacks: CorosyncSatellite
 use cluster/messages: Cluster
@@ -19,7 +20,7 @@ fn alone(own: NodeHistory, cib: Cib): set<text> =
   { h.name for h in own.histories where isShownRunning(h.entries) and isSingle(h.name, cib) } - migratable(cib)
 /// A pending or failed stop shows nothing: it may be a precaution after a failed probe or an injected failure, on a node where the
 /// resource never ran. `RecordedActivity` remembers a resource that did run until its stop succeeds.
-fn isShownRunning(entries: list<OpHistoryEntry>): bool = runs([o for o in entries where o.task != "stop"])
+fn isShownRunning(entries: list<OpHistoryEntry>): bool = runs([o for o in entries where o.task != taskStop])
 fn isSingle(name: text, cib: Cib): bool =
   exists r in cib.resources:
     r.name == name

@@ -1,6 +1,8 @@
 /// The environment of the controller's models: machines whose resources outlive the daemon, agents, disks and an operator.
 /// `cluster/models/abstract-ring` has the ring and the fence devices.
 
+use policy/ocf: exitError, exitNotConfigured, exitNotRunning, exitOk, exitPromoted, statusCancelled, statusDone,
+  taskDemote, taskMonitor, taskPromote, taskReloadAgent, taskStart, taskStop
 use votequorum/messages: QuorumChanged
 use cluster/properties: Role, Activated, Deactivated, QuorumsIntersect
 use policy/values: merged, emptyContext, textValue
@@ -75,10 +77,10 @@ const probe: Job = Job(
   class: "ocf",
   provider: "muster",
   type: "Trial",
-  task: "monitor",
+  task: taskMonitor,
   interval: 0,
   timeout: 20_000,
-  expected: 7,
+  expected: exitNotRunning,
   notifies: None
 )
 
@@ -135,8 +137,8 @@ machine Trials {
     definition := ""
     hasFailed := false
     when boots == 0 and self in config.primaries else "nothing runs after a boot"
-    act("start")
-    act("promote")
+    act(taskStart)
+    act(taskPromote)
   }
   on start {
     if active { emit Inherited(probes: { probe: false }) }
@@ -147,37 +149,41 @@ machine Trials {
       runAddress(job)
       return
     }
-    if job.name != "web" and job.task != "start" {
-      emit AgentExited(job, ending: AgentResult(status: 0, code: job.expected, at: 0))
+    if job.name != "web" and job.task != taskStart {
+      emit AgentExited(job, ending: AgentResult(status: statusDone, code: job.expected, at: 0))
     }
     when job.name == "web" else "it is stuck"
     match doing {
       None => ignore "it is idle"
-      Some(other) => if other.interval > 0 and job.task in { "stop", "demote" } and config.prompt {
+      Some(other) => if other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt {
         finish()
-      } else if other.interval > 0 and job.task == "stop" {
-        emit AgentExited(job: other, ending: AgentResult(status: 1, code: 1, at: 0))
+      } else if other.interval > 0 and job.task == taskStop {
+        emit AgentExited(job: other, ending: AgentResult(status: statusCancelled, code: exitError, at: 0))
       } else {
         emit OperationsOverlap
       }
     }
     doing := Some(job)
-    if job.task in { "start", "reload-agent" } { definition := planned }
-    if job.task != "monitor" {
+    if job.task in { taskStart, taskReloadAgent } { definition := planned }
+    if job.task != taskMonitor {
       died := false
       unconfirmed := 0
     }
     arm takes
   }
   routine runAddress(job: Job) {
-    if job.task in { "start", "stop" } {
-      address := job.task == "start"
+    if job.task in { taskStart, taskStop } {
+      address := job.task == taskStart
       let condition = Condition(role: if address then Running else Inactive, hasFailed: false, definition: "")
       emit ConditionChanged(machine: self, instance: Instance(name: job.name, number: None), condition: Some(condition))
     }
     emit AgentExited(
       job,
-      ending: AgentResult(status: 0, code: if address or job.task != "monitor" then 0 else 7, at: 0)
+      ending: AgentResult(
+        status: statusDone,
+        code: if address or job.task != taskMonitor then exitOk else exitNotRunning,
+        at: 0
+      )
     )
   }
   /// Reports the true state of `web` to `NoNeedlessDisruption`.
@@ -212,8 +218,8 @@ machine Trials {
     when doing is Some(job) else "it was stopped"
     doing := None
     foundDead := foundDead or config.prompt and not active and job.interval > 0
-    let refuses = config.misconfigured and definition == "" and job.task == "start"
-    let failing = refuses or fails and job.task != "monitor" or job.task in config.broken
+    let refuses = config.misconfigured and definition == "" and job.task == taskStart
+    let failing = refuses or fails and job.task != taskMonitor or job.task in config.broken
     if failing {
       fails := false
       reportCondition(false)
@@ -224,26 +230,30 @@ machine Trials {
       unconfirmed := unconfirmed - 1
       if unconfirmed == 0 { reportCondition(true) }
     }
-    let found = if promoted then 8 else if active then 0 else 7
-    let code = if refuses then 6 else if failing then 1 else if job.task == "monitor" then found else 0
-    emit AgentExited(job: job, ending: AgentResult(status: 0, code: code, at: config.endTime))
+    let found = if promoted then exitPromoted else if active then exitOk else exitNotRunning
+    let code =
+      if refuses then exitNotConfigured
+      else if failing then exitError
+      else if job.task == taskMonitor then found
+      else exitOk
+    emit AgentExited(job: job, ending: AgentResult(status: statusDone, code: code, at: config.endTime))
   }
   routine act(task: text) {
     match task {
-      "start" => emit Activated(role: web, most: config.instances)
-      "promote" => emit Activated(role: primary, most: 1)
-      "demote" => emit Deactivated(role: primary)
-      "stop" => emit Deactivated(role: web)
+      t where t == taskStart => emit Activated(role: web, most: config.instances)
+      t where t == taskPromote => emit Activated(role: primary, most: 1)
+      t where t == taskDemote => emit Deactivated(role: primary)
+      t where t == taskStop => emit Deactivated(role: web)
       _ => return
     }
-    active := task != "stop"
-    promoted := task == "promote"
+    active := task != taskStop
+    promoted := task == taskPromote
     reportCondition(true)
   }
   on Fail { fails := true }
   on Die {
     when active else "it does not run"
-    act("stop")
+    act(taskStop)
     died := true
     unconfirmed := 0
     reportCondition(false)
@@ -320,6 +330,6 @@ monitor ExecutorRules {
   on QuorumChanged(quorate: now) at node {
     quorate := if now then quorate + { node } else quorate - { node }
   }
-  on RunAgent(job) at node { assert withQuorum: job.task != "start" or node in quorate }
+  on RunAgent(job) at node { assert withQuorum: job.task != taskStart or node in quorate }
   on OperationsOverlap at node { assert oneAtATime: false }
 }

@@ -109,7 +109,7 @@ mutant ArrivalTakenForCurrent of Controller on MigrationRedefinedUnseen {
 
 /// An abort drops the stop on the source, so the scheduler restarts the guest instead of migrating it again.
 mutant AbortLeavesMigrationDangling of Controller on MigrationMovedOn {
-  change `if route is Some(taken) {` to `if route is Some(taken) and job.task == "migrate_to" {`
+  change `if route is Some(taken) {` to `if route is Some(taken) and job.task == taskMigrateTo {`
   caught by staysLive
 }
 

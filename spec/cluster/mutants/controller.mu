@@ -123,20 +123,20 @@ mutant ExitsInMidStop of Controller on ClusterShutdown {
 
 /// A failed notification aborts the transition, and the next transition repeats it.
 mutant RepeatsFailedNotify of Controller on PairFailingNotify {
-  change `if job.task == "notify" { return [] }` to ``
+  change `if job.task == taskNotify { return [] }` to ``
   caught by transitionsEnd
 }
 
 /// The result of an action in flight erases the record that the parameters have changed.
 mutant ResultErasesChange of Controller on ChangeInFlight {
   change `afterResult(hostHistory(h),` to `afterResult(
-    if job.task in { "start", "promote" } then withoutHistory(hostHistory(h), job.name) else hostHistory(h),`
+    if job.task in { taskStart, taskPromote } then withoutHistory(hostHistory(h), job.name) else hostHistory(h),`
   caught by takesEffect
 }
 
 /// No transition repeats the reload that a demotion has cancelled.
 mutant DemotionDropsReload of Controller on ChangeDemotes {
-  change `job.task == "demote" and no` to `false and no`
+  change `job.task == taskDemote and no` to `false and no`
   caught by takesEffect
 }
 
@@ -174,7 +174,7 @@ mutant ForgetsFailureAfterChangeBack of Executor on FailureChangedBack {
 
 /// The failure of a monitor is dropped if a stop has cancelled that monitor meanwhile.
 mutant DropsLateFailure of Executor on FailsBeforeStop {
-  change `or ending.status == 0 and failed(job, ending)` to ``
+  change `or ending.status == statusDone and failed(job, ending)` to ``
   caught by countsFailure
 }
 

@@ -22,7 +22,7 @@ mutant GateTrustsAbsentNodes of Controller on ArbitraryStart {
 
 /// A stop counts although it has failed.
 mutant GateTrustsEveryStop of Controller on ArbitraryStart {
-  change `"stop" => if succeeded then` to `"stop" => if true then`
+  change `t where t == taskStop => if succeeded then` to `t where t == taskStop => if true then`
   caught by once
 }
 
@@ -55,7 +55,7 @@ mutant GateTrustsUnprobedNodes of GateExaminer on GateRules {
 
 /// A demotion counts although it has failed.
 mutant GateTrustsEveryDemotion of GateExaminer on GateRules {
-  change `"demote" => if succeeded then` to `"demote" => if true then`
+  change `t where t == taskDemote => if succeeded then` to `t where t == taskDemote => if true then`
   caught by asSpecified
 }
 
@@ -127,7 +127,7 @@ mutant GateAdmitsBesidePending of GateExaminer on GateRules {
 
 /// A promotion needs no start.
 mutant GatePromotesStopped of GateExaminer on GateRules {
-  change `or present == stopped and job.task != "start"` to ``
+  change `or present == stopped and job.task != taskStart` to ``
   caught by asSpecified
 }
 
@@ -169,7 +169,7 @@ mutant GateExcusesAnyResource of GateExaminer on GateRules {
 
 /// A failed probe counts as negative.
 mutant GateTrustsFailedProbes of GateExaminer on GateRules {
-  change `"monitor" => if succeeded or` to `"monitor" => if true or`
+  change `t where t == taskMonitor => if succeeded or` to `t where t == taskMonitor => if true or`
   caught by asSpecified
 }
 
@@ -181,7 +181,7 @@ mutant GateTrustsEarlyProbes of GateExaminer on GateRules {
 
 /// A failed stop hides the failed demotion before it.
 mutant GateForgetsFailedDemotion of GateExaminer on GateRules {
-  change `and f.task == "demote"` to `and false`
+  change `and f.task == taskDemote` to `and false`
   caught by asSpecified
 }
 

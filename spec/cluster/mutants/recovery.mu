@@ -12,7 +12,7 @@ mutant CountsEveryRun of Controller on RecoveryCounts {
 
 /// The stop that announces a restart also clears the record of that announcement.
 mutant DropsThePromise of Executor on RecoverySettles {
-  change `job.task == "stop" and not announcesRestart(job)` to `job.task == "stop"`
+  change `job.task == taskStop and not announcesRestart(job)` to `job.task == taskStop`
   caught by notLeftWaiting
 }
 
@@ -24,6 +24,6 @@ mutant SettlesAgain of Executor on RecoverySettles {
 
 /// A settling stop is recorded, and its failure counts.
 mutant RecordsSettling of Executor on RecoverySettles {
-  change `job.task != "settle"` to `true`
+  change `job.task != taskSettle` to `true`
   caught by changesNothing
 }

@@ -6,6 +6,7 @@
 /// the role back and forth, each failure causing the other's next attempt. `cluster/models/settling` has the models.
 
 use policy/cib: Cib, NodeEntry
+use policy/ocf: taskDemote, taskPromote, taskStart, taskStop
 use policy/state: SchedulerState, promoted, topOf
 use cluster/gate/memory: provenRole
 use cluster/messages: Cluster
@@ -26,12 +27,12 @@ const promotionPauses: list<int> = [0, 0, 1, 2, 4, 8, 16, 32, 60]
 fn pauseAfter(failures: int): int = promotionPauses[min(failures, size(promotionPauses) - 1)]
 fn pauseOn(node: NodeEntry, name: text): int = pauseAfter(failuresOn(node, name))
 fn failuresOn(node: NodeEntry, name: text): int =
-  sum([f.count for f in node.failures where f.name == name and f.task == "promote"])
+  sum([f.count for f in node.failures where f.name == name and f.task == taskPromote])
 
 /// The fail count of the promotions of the instance that an action starts.
 fn failedPromotions(command: StepCommand, cib: Cib): int = match command {
-  RunOperation(h, job) where job.task == "start" =>
-    sum([f.count for f in cib.nodes[h].failures where isOf(f, job with { task: "promote" })])
+  RunOperation(h, job) where job.task == taskStart =>
+    sum([f.count for f in cib.nodes[h].failures where isOf(f, job with { task: taskPromote })])
   _ => 0
 }
 
@@ -79,7 +80,9 @@ fn promotionRetry(
   }
   // A recovery may also end with a demotion, or with a start on another node.
   for _, s in if protocol >= gateProtocol then steps else {} {
-    if s.command is RunOperation(h, job) and job.task in { "demote", "stop", "start" } and leavesRoleVacant(s, work) {
+    if s.command is RunOperation(h, job)
+      and job.task in { taskDemote, taskStop, taskStart }
+      and leavesRoleVacant(s, work) {
       pauses := pauses + { pauseOn(cib.nodes[h], job.name) }
     }
   }

@@ -1,6 +1,7 @@
 /// When to plan again. `cluster/planner` gives the reasons that are known in advance. The functions here give those that arise while the
 /// steps run. A change of the membership, the configuration, the tickets or the attributes always causes a new plan.
 
+use policy/ocf: taskDemote, taskMigrateFrom, taskNotify
 use cluster/migration: stopsOn
 use cluster/outcomes: AgentResult, Job, NodeHistory, failed, historyOf, isMonitorEntry, isProbe, outcomesOf,
   withFailuresCleared, withoutHistory
@@ -41,23 +42,23 @@ fn replansAtResult(
   protocol: int
 ): list<Replan> {
   // Its result is not recorded, so another transition would only repeat it.
-  if job.task == "notify" { return [] }
+  if job.task == taskNotify { return [] }
   let isExpected = planned and not failed(job, ending) and not (isProbe(job) and ending.code != job.expected)
   let replans: list<Replan> = if isExpected then [] else [ReplanAtOnce("an operation had an unexpected result")]
   // The scheduler drops a reload in favour of a migration or a demotion, which leaves the old parameters in use.
   if historyOf(history, job).changedSinceStart != Some(Reloadable) { return replans }
   // An abort would move a resource that has stopped for a restart, and restart one that has yet to migrate.
-  if job.task == "demote" and no _, s in left: stopsOn(s, job, Some(host)) {
+  if job.task == taskDemote and no _, s in left: stopsOn(s, job, Some(host)) {
     let reason = "a demotion has replaced a reload"
     return append(replans, if protocol >= gateProtocol then ReplanAfterActions(reason) else ReplanAtOnce(reason))
   }
   return
-    if job.task == "migrate_from" then append(replans, ReplanAfterActions("a migration has replaced a reload"))
+    if job.task == taskMigrateFrom then append(replans, ReplanAfterActions("a migration has replaced a reload"))
     else replans
 }
 
 /// For an action that the gate refuses. Without other steps, the next plan would be the same.
 fn replansAtRefusal(left: map<int, Step>): list<Replan> =
-  if exists _, s in left: s.command != PseudoAction and taskOf(s) != "notify"
+  if exists _, s in left: s.command != PseudoAction and taskOf(s) != taskNotify
     then [ReplanAfterPause(10, "the other steps may remove the cause of a refusal")]
   else []

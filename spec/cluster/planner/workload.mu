@@ -2,6 +2,7 @@
 /// end well within the token timeout.
 
 use policy/cib: Cib, History, Promotion
+use policy/ocf: exitNotRunning, exitOk, statusDone, taskMonitor, taskPromote, taskStart
 use policy/state: Resource, SchedulerState, promoted
 use policy/values: NameValueSet
 use cluster/outcomes: Instance, emptyHistory, jobFor, outcome, withUnfencedMark
@@ -44,10 +45,10 @@ fn isCloned(cib: Cib, parent: int?): bool = match parent {
 fn failover(work: SchedulerState): Cib {
   var cib = work.cib
   let primitives = [r for r in work.resources where r.variant == Primitive]
-  let absent = { instanceKey(r): historyAfter(cib, r, "monitor", 7) for r in primitives }
+  let absent = { instanceKey(r): historyAfter(cib, r, taskMonitor, exitNotRunning) for r in primitives }
   for h in indices(cib.nodes) {
     let here = {
-      instanceKey(r): historyAfter(cib, r, if r.nextRole == promoted then "promote" else "start", 0)
+      instanceKey(r): historyAfter(cib, r, if r.nextRole == promoted then taskPromote else taskStart, exitOk)
       for r in primitives
       where r.assignedNode == Some(h)
     }
@@ -74,5 +75,5 @@ fn historyAfter(cib: Cib, r: Resource, task: text, code: int): History {
     type: entry.type,
     entries: []
   )
-  return blank with { entries: [outcome(jobFor(blank, task, 0), 0, code, cib.now, false)] }
+  return blank with { entries: [outcome(jobFor(blank, task, 0), statusDone, code, cib.now, false)] }
 }

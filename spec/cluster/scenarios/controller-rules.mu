@@ -1,5 +1,6 @@
 /// Unfencing, the status exchange and operators' requests at one controller. The scenarios play the fencer and the other members.
 
+use policy/ocf: exitOk, taskAsyncmon, taskMonitor, taskStart
 use cluster/fencer: TargetRuns
 use cluster/messages: Cluster, Drain, Execute, FencedAlive, FencingNeeded, FencingOrdered, MemberStatus, Serving
 use cluster/outcomes: emptyHistory
@@ -84,7 +85,7 @@ scenario "what happens during the status exchange is part of the first status" o
   run Regular(firstRing, { 1, 2 }) at 1
   run Synchronized(sized(3), {}) at 1
   run QuorumChanged(true, { 1, 2 }, 2, 2, 3) at 1
-  run Finished(probe, exitCode(0)) at 1
+  run Finished(probe, exitCode(exitOk)) at 1
   run FencingOver(3, "reboot", done: true, succeeded: {}) at 1
   settle for 5ms
   run Announced(Fenced(3, done: true, succeeded: {}), from: 1) at 1
@@ -103,9 +104,9 @@ scenario "an operator reports a failure, and fences the node itself" on Scripted
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
   run Synchronized(sized(1), {}) at 1
   settle for 1s
-  expect tasks(emitted(Execute)) == ["monitor", "start"]
+  expect tasks(emitted(Execute)) == [taskMonitor, taskStart]
   run ApplyRequest(FailResource("web", 1), from: 1) at 1
-  expect tasks(emitted(Execute)) == ["asyncmon"]
+  expect tasks(emitted(Execute)) == [taskAsyncmon]
   settle for 1s
   run Reconfigured(bare(1), {}) at 1
   settle for 1s
@@ -120,8 +121,8 @@ scenario "a member that the CIB lacks uses no device, and leaves at once" on Scr
   run Regular(firstRing, { 1 }) at 1
   run Synchronized(withOption(sized(1), "stonith-enabled", false) with { hosts: { 2: 0 } }, {}) at 1
   settle for 1s
-  run Finished(probe, exitCode(0)) at 1
-  run Announced(OperationResult(probe, exitCode(0)), from: 3) at 1
+  run Finished(probe, exitCode(exitOk)) at 1
+  run Announced(OperationResult(probe, exitCode(exitOk)), from: 3) at 1
   settle for 1s
   expect 1.reports[1].own == 1.own and 1.own != emptyHistory
   run ApplyRequest(Fence(2, "off"), from: 1) at 1

@@ -1,5 +1,6 @@
 /// Recovery from a failed monitor, start or stop.
 
+use policy/ocf: taskStart
 use cluster/models/abstract-ring: Gone
 use cluster/models/recovery: RecoveryCounts, BaseDies, Forgive, StepBack
 use cluster/models/single-faults: ClusterFailing, ClusterFails
@@ -18,7 +19,7 @@ scenario "a start fails, and the resource starts on the next node without fencin
   run Fail at 2
   run Command(wish: Standby) at 1
   settle
-  expect [f.task for f in 2.own.failures] == ["start"]
+  expect [f.task for f in 2.own.failures] == [taskStart]
   expect ActiveOnce.active == { web: { 3 } } and FencedIsOff.off == {}
 }
 

@@ -1,6 +1,7 @@
 /// What one controller executes for less common CIBs. Its agents end at once.
 
 use policy/cib: ColocationConstraint, ColocationSide, Constraint, Operation, SetOrder
+use policy/ocf: exitNotRunning, taskMigrateFrom, taskMonitor, taskStart, taskStop
 use policy/state: stopped
 use cluster/attribute-values: AttributeValue
 use cluster/cleanup: CleanupRequest
@@ -81,9 +82,9 @@ scenario "the instances of a unique clone have their own histories, and a refres
   run QuorumChanged(true, { 1 }, 1, 1, 1) at 1
   run Synchronized(twoUnique(), {}) at 1
   settle for 1s
-  expect { e.job.number for e in emitted(Execute) where e.job.task == "start" } == { Some(0), Some(1) }
+  expect { e.job.number for e in emitted(Execute) where e.job.task == taskStart } == { Some(0), Some(1) }
   run ApplyRequest(CleanUp(CleanupRequest(refresh: true)), from: 1) at 1
-  expect tasks(emitted(Execute)) == ["monitor", "monitor"]
+  expect tasks(emitted(Execute)) == [taskMonitor, taskMonitor]
 }
 
 /// A red node is left, and a monitor without a timeout checks that `web` stays stopped.
@@ -91,7 +92,7 @@ fn withHealthStrategy(): Cluster {
   var cluster = sized(1)
   cluster.cib.settings := set({ "node-health-strategy": value("migrate-on-red", None, None) }) + cluster.cib.settings
   cluster.cib.resources[0].operations := [
-    Operation("monitor", 1_000, role: stopped, values: { "timeout": value("0", None, Some(0)) }, blocks: [])
+    Operation(taskMonitor, 1_000, role: stopped, values: { "timeout": value("0", None, Some(0)) }, blocks: [])
   ]
   return cluster
 }
@@ -103,7 +104,7 @@ scenario "an agent's health attribute stops a resource, which is then watched as
   settle for 1s
   run AttributesChanged({ 1: { "#health-disk": AttributeValue("red", value("red", None, None), health: true) } }) at 1
   settle for 1s
-  expect 1.stops == ["web"] and [e.job for e in emitted(Execute)] == [watching() with { expected: 7 }]
+  expect 1.stops == ["web"] and [e.job for e in emitted(Execute)] == [watching() with { expected: exitNotRunning }]
 }
 
 scenario "the pause before another promotion ends with a new transition or ring" on ScriptedController with {
@@ -145,12 +146,12 @@ fn operation(task: text, name: text, host: int): Step =
 scenario "only the stop on its source continues a migration after an abort" on ScriptedController {
   expect continuations(
     {
-      1: operation("stop", "web", 0),
-      2: operation("stop", "web", 1),
-      3: operation("stop", "db", 0),
-      4: operation("start", "web", 0)
+      1: operation(taskStop, "web", 0),
+      2: operation(taskStop, "web", 1),
+      3: operation(taskStop, "db", 0),
+      4: operation(taskStart, "web", 0)
     },
-    watching() with { task: "migrate_from" },
+    watching() with { task: taskMigrateFrom },
     Some(0)
   )
     == { 1 }

@@ -1,5 +1,6 @@
 /// The recovery hints that the second member of a group receives while the first member fails.
 
+use policy/ocf: taskMonitor, taskStart
 use cluster/recovery: RecoveryHint
 use cluster/models/recovery: RecoverySettles
 
@@ -23,7 +24,8 @@ scenario "a restart fails with nowhere to go, and a settling stop informs the de
   run BaseDies at 1
   settle for 3s
   expect 1.told["service"] == RecoveryHint(planned: Nowhere, left: Some(0)) and 1.active == {}
-  expect [f.task for f in 1.own.failures where f.name == "base"] == ["monitor", "start"] and size(1.own.failures) == 2
+  expect [f.task for f in 1.own.failures where f.name == "base"] == [taskMonitor, taskStart]
+    and size(1.own.failures) == 2
 }
 
 scenario "a move that no failure causes has no count" on RecoverySettles {

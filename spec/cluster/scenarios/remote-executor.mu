@@ -1,5 +1,6 @@
 /// A satellite that runs resources. The scenarios play its parents and its agents.
 
+use policy/ocf: exitDegraded, exitDegradedPromoted, exitError, exitOk, statusDone, taskStart
 use satellite/satellite: SequenceNumber
 use cluster/cleanup: CleanupRequest
 use cluster/messages: CancelRecurring, Drain, Execute, FencedAlive, ShutdownEscalated
@@ -11,9 +12,9 @@ use cluster/models/world: probe
 
 fn session(): RemoteSession = RemoteSession(nextRing, serial: 2)
 fn command(directive: Directive): RemoteCommand = RemoteCommand(session(), directive, notice: None, call: "sealed")
-fn exitCode(code: int): AgentResult = AgentResult(status: 0, code, at: 0)
-fn starting(): Job = probe with { task: "start", expected: 0 }
-fn watching(): Job = probe with { interval: 1_000, expected: 0 }
+fn exitCode(code: int): AgentResult = AgentResult(status: statusDone, code, at: 0)
+fn starting(): Job = probe with { task: taskStart, expected: exitOk }
+fn watching(): Job = probe with { interval: 1_000, expected: exitOk }
 
 scenario "a satellite obeys only its latest session, and reports only news" on ScriptedRemote {
   expect emitted(RemoteStarted) == [RemoteStarted]
@@ -29,19 +30,18 @@ scenario "a satellite obeys only its latest session, and reports only news" on S
   forge command(BeginJob(starting(), action: 5, fatal: false)) from 2 to 1
   expect emitted(Execute) == [Execute(starting(), 5)]
     and emitted(ParametersSupplied) == [ParametersSupplied(starting(), "sealed")]
-  run Finished(starting(), exitCode(1)) at 1
-  expect sent(SendReport) == [SendReport(session(), JobResult(starting(), exitCode(1)))]
+  run Finished(starting(), exitCode(exitError)) at 1
+  expect sent(SendReport) == [SendReport(session(), JobResult(starting(), exitCode(exitError)))]
     and [f.count for f in 1.own.failures] == [1]
   forge command(ResetFailCounts("web")) from 2 to 1
   expect 1.own.failures == []
   forge command(DropHistory("web")) from 2 to 1
   expect 1.own == emptyHistory
   forge command(BeginJob(watching(), action: 6, fatal: true)) from 2 to 1
-  // 190 means that the resource runs, but is degraded.
-  run Finished(watching(), exitCode(190)) at 1
-  run Finished(watching(), exitCode(190)) at 1
+  run Finished(watching(), exitCode(exitDegraded)) at 1
+  run Finished(watching(), exitCode(exitDegraded)) at 1
   expect sent(SendReport) == [] and 1.own.failures == []
-  run Finished(watching(), exitCode(191)) at 1
+  run Finished(watching(), exitCode(exitDegradedPromoted)) at 1
   expect size(sent(SendReport)) == 1 and 1.own.failures != []
   forge command(ApplyCleanup(CleanupRequest(resource: None), names: None)) from 2 to 1
   forge command(CancelJob(watching())) from 2 to 1
@@ -60,7 +60,7 @@ scenario "a satellite without a parent exits soon, unless a resource is active" 
   restart 1
   run Inherited({ probe: false }) at 1
   expect emitted(Execute) == [Execute(probe, -1)]
-  run Finished(probe, exitCode(0)) at 1
+  run Finished(probe, exitCode(exitOk)) at 1
   run ShutDownSatellite at 1
   settle for 19min
   expect emitted(Drain) == []

@@ -4,9 +4,10 @@
 
 use policy/actions/actions: ensureAction, setReason, addOrdering, orderTasks, taskKey, monitorKey
 use policy/cib: ParameterChange, History, OpHistoryEntry, ResourceEntry
+use policy/ocf: effectiveExitCode, showsHealthy, taskMigrateFrom, taskMonitor, taskPromote, taskStart, taskStop
 use policy/unpack/failures: failureTimeoutOf, unexpiredFailCount
 use policy/unpack/history: isCancelled, lastStartIndex
-use policy/unpack/operations: HistoryReplay, expiryOf, effectiveExitCode
+use policy/unpack/operations: HistoryReplay, expiryOf
 use policy/actions/recurring: cancelMonitor, cancellationOf, enabled
 use policy/state: OrderingFlag, Resource, SchedulerState, allNamed, available
 use policy/actions/unfencing: requireUnfencing
@@ -79,8 +80,8 @@ fn checkHistory(inout work: SchedulerState, r: int, h: int, history: History) {
   let since = lastStartIndex(history.entries)
   // Skip a history that ends stopped: no start follows the stop, and no result of OCF_SUCCESS (0) or OCF_RUNNING_PROMOTED (8).
   if since > 0
-    and history.entries[since - 1].task == "stop"
-    and no o in drop(history.entries, since): o.code == 0 or o.code == 8 or o.task == "start" {
+    and history.entries[since - 1].task == taskStop
+    and no o in drop(history.entries, since): showsHealthy(o.code) or o.task == taskStart {
     return
   }
   if history.changedSinceStart is Some(change) and change != Unrecorded {
@@ -110,7 +111,8 @@ fn checkEntry(given: SchedulerState, r: int, h: int, o: OpHistoryEntry): Schedul
   if repeats and (resource.maintenance or given.nodes[h].maintenance) {
     return cancelAfterStop(given, r, h, o.interval)
   }
-  if not repeats and not (o.task == "monitor" or o.task == "start" or o.task == "promote" or o.task == "migrate_from") {
+  if not repeats
+    and not (o.task == taskMonitor or o.task == taskStart or o.task == taskPromote or o.task == taskMigrateFrom) {
     return given
   }
   let configured = exists p in resource.operations: p.name == o.task and p.interval == o.interval and enabled(p)

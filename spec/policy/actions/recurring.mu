@@ -3,6 +3,7 @@
 
 use policy/actions/actions: ensureAction, addOrdering, taskKey, monitorKey, findActions, relate
 use policy/cib: Operation
+use policy/ocf: taskMonitor
 use policy/state: Task, SchedulerState, promoted, started, stopped, unknown, unpromoted
 use policy/values: boolValue
 
@@ -10,7 +11,7 @@ fn enabled(o: Operation): bool = boolValue(o.values, "enabled", true)
 
 /// The enabled recurring monitors of a resource. Two with the same interval are a configuration error, and neither runs.
 fn configuredMonitors(work: SchedulerState, r: int): list<Operation> {
-  let all = [o for o in work.resources[r].operations where o.name == "monitor" and o.interval > 0]
+  let all = [o for o in work.resources[r].operations where o.name == taskMonitor and o.interval > 0]
   return [o for o in all where enabled(o) and size([p for p in all where p.interval == o.interval]) == 1]
 }
 

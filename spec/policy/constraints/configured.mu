@@ -2,7 +2,7 @@
 /// constraint names, and passes the constraint to the module for its kind.
 
 use policy/cib: ColocationConstraint
-use policy/state: SchedulerState, unknown, topOf
+use policy/state: SchedulerState, unknown, topOf, started
 use policy/constraints/colocations: mandatoryColocation, addColocation
 use policy/constraints/health: applyNodeHealth
 use policy/constraints/locations: unpackLocation, applyLocations, applyStickiness
@@ -28,7 +28,7 @@ fn unpackColocation(inout work: SchedulerState, c: ColocationConstraint) {
 }
 
 /// A colocation for the Started role (2) applies to every role.
-fn colocationRole(role: int): int = if role == 2 then unknown else role
+fn colocationRole(role: int): int = if role == started then unknown else role
 
 /// Applies node health, unpacks the constraints in CIB order, and then applies shutdown locks, location scores and stickiness.
 fn applyConstraints(inout work: SchedulerState) {

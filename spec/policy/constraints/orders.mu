@@ -5,14 +5,15 @@
 
 use policy/actions/actions: findNodeAction, addOrdering, orderTasks, taskKey, appendAction
 use policy/cib: SetOrder, Order
+use policy/ocf: taskDemote, taskPromote, taskStart, taskStop
 use policy/state: OrderingFlag, OrderingEnd, ActionKey, Task, SchedulerState
 use policy/values: scoreValue
 
 fn taskOf(name: text): Task = match name {
-  "start" => Start
-  "stop" => Stop
-  "promote" => Promote
-  "demote" => Demote
+  t where t == taskStart => Start
+  t where t == taskStop => Stop
+  t where t == taskPromote => Promote
+  t where t == taskDemote => Demote
   _ => Monitor
 }
 

@@ -4,6 +4,8 @@ use policy/cib: Cib, ColocationConstraint, ColocationSide, Constraint, Location,
   ResourceVariant, SetOrder, Ticket
 use policy/models/facts: Fact, Setting, numeral, settingValue, word
 use policy/models/status: nodeEntries, valueSet
+use policy/ocf: taskMonitor, taskStart
+use policy/state: unknown
 use policy/values: NameValueSet, Rule
 
 fn cibOf(facts: list<Fact>): Cib {
@@ -83,7 +85,7 @@ fn addCollective(inout cib: Cib, name: text, variant: ResourceVariant, parent: t
 fn addConnection(inout cib: Cib, name: text, parent: text) {
   addEntry(cib, name, Primitive, parent)
   cib.resources[entryOf(cib, name)].type := "remote"
-  addOperation(cib, name, "monitor", 30, 0, "")
+  addOperation(cib, name, taskMonitor, 30, unknown, "")
 }
 
 fn addGuest(inout cib: Cib, name: text, container: text, parent: text) {
@@ -105,11 +107,11 @@ fn addBundle(inout cib: Cib, replicas: int, addresses: bool, promotable: bool, m
       addMeta(cib, connection, { "#replica": Number(i) })
     }
     addMeta(cib, container, { "#replica": Number(i), "#part": Word("container") })
-    addOperation(cib, container, "monitor", 60, 0, "")
+    addOperation(cib, container, taskMonitor, 60, unknown, "")
     if addresses {
       addEntry(cib, address, Primitive, "x")
       addMeta(cib, address, { "#replica": Number(i), "#part": Word("address") })
-      addOperation(cib, address, "monitor", 60, 0, "")
+      addOperation(cib, address, taskMonitor, 60, unknown, "")
     }
   }
   if members == [] { return }
@@ -145,7 +147,7 @@ fn setOption(inout cib: Cib, fact: Fact) {
         cib.resourceDefaults := cib.resourceDefaults + defaults
       }
     }
-    Monitored(name, interval, role) => addOperation(cib, name, "monitor", interval, role, "")
+    Monitored(name, interval, role) => addOperation(cib, name, taskMonitor, interval, role, "")
     OnFail(name, task, interval, role, policy) => addOperation(cib, name, task, interval, role, policy)
     _ => ignore "it sets no option"
   }
@@ -197,7 +199,7 @@ fn locationOf(cib: Cib, name: text, rule: Rule, score: int): Location =
   Location(
     name: "location",
     resource: entryOf(cib, name),
-    role: 0,
+    role: unknown,
     rule: rule,
     score: score,
     attribute: None,
@@ -208,9 +210,9 @@ fn orderOf(cib: Cib, one: text, next: text): Order =
   Order(
     name: "order",
     first: entryOf(cib, one),
-    firstTask: "start",
+    firstTask: taskStart,
     next: entryOf(cib, next),
-    nextTask: "start",
+    nextTask: taskStart,
     kind: Mandatory,
     symmetrical: None,
     requireAll: true

@@ -3,8 +3,9 @@
 use policy/models/facts: Fact
 use policy/models/plans: Plan, PlannedAction
 use policy/models/status: clusterNodes
+use policy/ocf: taskPromote, taskStart, taskStop
 use policy/scores: infinity
-use policy/state: Task, promoted
+use policy/state: Task, promoted, unknown
 
 /// An active primitive or instance. It `leads` if it is promoted.
 type ActiveCopy = { name: text, node: text, leads: bool }
@@ -104,7 +105,7 @@ fn atMost(e: Execution, name: text, most: int): bool =
   size(nodesOf(e.final, name, 0)) <= most and waitsFor(e, actionsOf(e, Start, name), actionsOf(e, Stop, name))
 
 fn keepsLocation(e: Execution, fact: Fact): bool = match fact {
-  Prefers(name, node, score) => keepsLocation(e, PrefersAs(name, 0, node, score))
+  Prefers(name, node, score) => keepsLocation(e, PrefersAs(name, unknown, node, score))
   PrefersAs(name, role, node, score) => score > -infinity or no r in leaves(e, name): node in nodesOf(e.final, r, role)
   NodeAttribute(node, "standby", Yes) => no c in e.final: c.node == node
   NodeAttribute(node, "#utilization:cpu", Number(capacity)) =>
@@ -126,7 +127,7 @@ fn keepsColocation(e: Execution, fact: Fact): bool = match fact {
 
 fn keepsOrder(e: Execution, fact: Fact): bool = match fact {
   Before(one, next) => forall f in leaves(e, one), n in leaves(e, next): isOrdered(e, f, 0, n)
-  BeforeAs(one, "promote", next, "start", strength, symmetrical) where strength == Mandatory and symmetrical =>
+  BeforeAs(one, taskPromote, next, taskStart, strength, symmetrical) where strength == Mandatory and symmetrical =>
     forall f in leaves(e, one), n in leaves(e, next): isOrdered(e, f, promoted, n)
   GroupOf(_, members) => forall i in drop(indices(members), 1): isOrdered(e, members[i - 1], 0, members[i])
   _ => true
@@ -144,14 +145,14 @@ fn isOrdered(e: Execution, one: text, role: int, next: text): bool =
 /// A node that is lost, or on which a stop has failed, is fenced before any start or promotion. Without quorum there is neither.
 fn keepsFencing(e: Execution, fact: Fact): bool = match fact {
   NodeLost(node) => node in fencedNodes(e) and waitsFor(e, activations(e), { OnNode(Fence, node) })
-  Exited(_, node, "stop", _, _) => keepsFencing(e, NodeLost(node))
+  Exited(_, node, taskStop, _, _) => keepsFencing(e, NodeLost(node))
   WithoutQuorum => activations(e) == {} and e.final == {}
   _ => true
 }
 
 fn justifiesFencing(e: Execution, fact: Fact, node: text): bool = match fact {
   NodeLost(n) => n == node
-  Exited(_, n, "stop", _, _) => n == node
+  Exited(_, n, taskStop, _, _) => n == node
   NeedsTicket(name, role, "fence") => isRevoked(e) and exists r in leaves(e, name): node in nodesOf(e.initial, r, role)
   _ => false
 }

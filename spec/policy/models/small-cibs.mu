@@ -6,9 +6,10 @@ use policy/models/facts: Fact
 use policy/models/plans: planOf
 use policy/models/rules: activations, executed, factsAfter, fencedNodes, justifiesFencing, keepsColocation,
   keepsFencing, keepsLimits, keepsLocation, keepsLossPolicy, keepsOrder, keepsTicket
+use policy/ocf: exitError, taskMonitor, taskPromote, taskStart, taskStop
 use policy/scheduler: schedule
 use policy/scores: infinity
-use policy/state: promoted, unpromoted
+use policy/state: promoted, unpromoted, unknown
 
 type Alternatives = list<list<Fact>>
 
@@ -96,12 +97,12 @@ model PolicyRules {
 model PolicyPrimitives of PolicyRules {
   nodes {
     shape: [
-      [[Primitives(["a", "b"]), Monitored("a", 10, 0), sticky]],
+      [[Primitives(["a", "b"]), Monitored("a", 10, unknown), sticky]],
       anywhere("a")
         + [
           [Runs("a", "n1"), Runs("a", "n2")],
-          [Runs("a", "n1"), Exited("a", "n1", "monitor", 10, 1)],
-          [Runs("a", "n2"), Exited("a", "n2", "stop", 0, 1)]
+          [Runs("a", "n1"), Exited("a", "n1", taskMonitor, 10, exitError)],
+          [Runs("a", "n2"), Exited("a", "n2", taskStop, 0, exitError)]
         ],
       anywhere("b"),
       perhaps([Prefers("b", "n2", -infinity), Meta("a", "target-role", Word("stopped"))]),
@@ -160,7 +161,7 @@ model PolicyPromotion of PolicyRules {
       perhaps([PrefersAs("m", promoted, "n2", -infinity)]),
       [
         [],
-        [WithAs("d", 0, "m", promoted, infinity, "#uname"), BeforeAs("m", "promote", "d", "start", Mandatory, true)]
+        [WithAs("d", 0, "m", promoted, infinity, "#uname"), BeforeAs("m", taskPromote, "d", taskStart, Mandatory, true)]
       ],
       trouble()
     ]
@@ -175,9 +176,9 @@ model PolicyTickets of PolicyRules {
   nodes {
     shape: [
       [promotable() + [Primitives(["a"]), sticky]],
-      [[NeedsTicket("a", 0, loss)] for loss in losses]
+      [[NeedsTicket("a", unknown, loss)] for loss in losses]
         + [[NeedsTicket("m", promoted, loss)] for loss in losses]
-        + [[NeedsNoTicket("a", 0, "")], [NeedsNoTicket("m", promoted, "")]],
+        + [[NeedsNoTicket("a", unknown, "")], [NeedsNoTicket("m", promoted, "")]],
       perhaps([TicketGranted(false), TicketGranted(true)]),
       perhaps([Property("stonith-enabled", No)]),
       perhaps([Runs("a", "n2")]),
@@ -231,7 +232,9 @@ model PolicyPromotedRestart of PolicyRules {
   nodes {
     shape: [
       [promotable() + [Primitives(["a", "b"]), Leads("p", "n2"), Before("b", "m")]],
-      [[WithAs("a", 0, "m", promoted, infinity, "#uname"), BeforeAs("m", "promote", "a", "start", Mandatory, true)]],
+      [
+        [WithAs("a", 0, "m", promoted, infinity, "#uname"), BeforeAs("m", taskPromote, "a", taskStart, Mandatory, true)]
+      ],
       anywhere("b")
     ]
   }
@@ -256,11 +259,11 @@ model PolicyLarger of PolicyRules {
       perhaps([Meta("c", "clone-max", Number(2)), Prefers("c", "n1", -infinity)]),
       [
         [],
-        [WithAs("g", 0, "m", promoted, infinity, "#uname"), BeforeAs("m", "promote", "g", "start", Mandatory, true)]
+        [WithAs("g", 0, "m", promoted, infinity, "#uname"), BeforeAs("m", taskPromote, "g", taskStart, Mandatory, true)]
       ],
       perhaps([With("d", "g", infinity), With("d", "g", -infinity), With("d", "c", infinity)]),
       perhaps([Before("g", "d"), Before("c", "d")]),
-      perhaps([NeedsTicket("g", 0, "stop")]),
+      perhaps([NeedsTicket("g", unknown, "stop")]),
       perhaps([TicketGranted(false)]),
       trouble(),
       [

@@ -2,6 +2,8 @@
 
 use policy/cib: FailCountEntry, History, NodeEntry, NodeStateEntry, OpHistoryEntry, Promotion, ResourceEntry
 use policy/models/facts: Fact, Setting, settingValue
+use policy/ocf: exitError, exitNotRunning, exitOk, exitPromoted, statusDone, statusPending, taskMigrateTo, taskMonitor,
+  taskPromote, taskStart
 use policy/state: promoted, stopped
 use policy/values: NameValueSet
 
@@ -85,20 +87,27 @@ fn historiesOn(resources: list<ResourceEntry>, facts: list<Fact>, node: text, ki
           all,
           name,
           at,
-          [outcome(task, interval, code, if leads then 8 else if idle then 7 else usualCode(task, interval))]
+          [
+            outcome(
+              task,
+              interval,
+              code,
+              if leads then exitPromoted else if idle then exitNotRunning else usualCode(task, interval)
+            )
+          ]
         )
       }
       Ended(name, n, task, interval, status) where n == node => record(
         all,
         name,
         at,
-        [outcome(task, interval, 1, usualCode(task, interval)) with { status: status }]
+        [outcome(task, interval, exitError, usualCode(task, interval)) with { status: status }]
       )
-      Migrated(name, task, code) where node == (if task == "migrate_to" then "n1" else "n2") => record(
+      Migrated(name, task, code) where node == (if task == taskMigrateTo then "n1" else "n2") => record(
         all,
         name,
         at,
-        [outcome(task, 0, abs(code), 0) with { status: min(0, code), source: Some("n1"), target: Some("n2") }]
+        [outcome(task, 0, abs(code), exitOk) with { status: min(0, code), source: Some("n1"), target: Some("n2") }]
       )
       _ => ignore "it is no operation on this node"
     }
@@ -108,19 +117,19 @@ fn historiesOn(resources: list<ResourceEntry>, facts: list<Fact>, node: text, ki
     let bundled = if r.parent is Some(p) then resources[p].name in { "x-clone", "x-master" } else false
     let probed = no f in facts: f is NothingProbed or f is Unprobed(_, _) and f == Unprobed(r.name, node)
     if r.members == [] and r.name not in all and fits and probed and not bundled {
-      record(all, r.name, -1, [outcome("monitor", 0, 7, 7)])
+      record(all, r.name, -1, [outcome(taskMonitor, 0, exitNotRunning, exitNotRunning)])
     }
   }
   return [historyOf(resources, facts, name, node, entries) for name, entries in all]
 }
 
-fn usualCode(task: text, interval: int): int = if task == "monitor" and interval == 0 then 7 else 0
+fn usualCode(task: text, interval: int): int = if task == taskMonitor and interval == 0 then exitNotRunning else exitOk
 
 fn outcome(task: text, interval: int, code: int, expected: int): OpHistoryEntry =
   OpHistoryEntry(
     task: task,
     interval: 1_000 * interval,
-    status: 0,
+    status: statusDone,
     code: code,
     expected: expected,
     call: 0,
@@ -133,15 +142,15 @@ fn outcome(task: text, interval: int, code: int, expected: int): OpHistoryEntry 
 
 /// A start, perhaps a promotion, and the first result of each recurring monitor for the resulting role.
 fn activation(resources: list<ResourceEntry>, name: text, leads: bool): list<OpHistoryEntry> {
-  var all = [outcome(task, 0, 0, 0) for task in ["start", "promote"] where leads or task == "start"]
-  let code = if leads then 8 else 0
+  var all = [outcome(task, 0, exitOk, exitOk) for task in [taskStart, taskPromote] where leads or task == taskStart]
+  let code = if leads then exitPromoted else exitOk
   for r in [one for one in resources where one.name == name] {
     let monitors = [
       o
       for o in r.operations
       where o.interval > 0 and o.role != stopped and leads == (o.role == promoted)
     ]
-    all := all + [outcome("monitor", o.interval div 1_000, code, code) for o in monitors]
+    all := all + [outcome(taskMonitor, o.interval div 1_000, code, code) for o in monitors]
   }
   return all
 }
@@ -151,7 +160,7 @@ fn record(inout all: Operations, name: text, at: int, entries: list<OpHistoryEnt
   for entry in entries {
     let earlier = get(all, name) ?? []
     let numbered =
-      if entry.status == -1 then entry with { call: -1, isLastFailure: false }
+      if entry.status == statusPending then entry with { call: -1, isLastFailure: false }
       else entry with { call: size(earlier) + 1 }
     all[name] := append(earlier, numbered with { changed: Some(880 + at) })
   }
@@ -178,7 +187,7 @@ fn historyOf(
       ChangedSinceStart(r, change) where r == name => history.changedSinceStart := Some(change)
       AgentChanged(r) where r == name => history.type := "Stateful"
       Changed(r, interval, change) where r == name => history.entries := [
-        if o.interval == 1_000 * interval and o.code != 7 then o with { parameters: change } else o
+        if o.interval == 1_000 * interval and o.code != exitNotRunning then o with { parameters: change } else o
         for o in history.entries
       ]
       _ => ignore "it does not describe this history"

@@ -1,6 +1,7 @@
 /// Bundles.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/ocf: exitError, exitNotInstalled, taskMonitor, taskPromote, taskStart
 use policy/scenarios/setups: capacities, disabled, fails, replica, replicas, standby
 use policy/scores: infinity
 use policy/state: promoted
@@ -120,7 +121,7 @@ scenario "an instance stops at its migration-threshold" on Planning {
 
 scenario "a failed connection restarts its replica" on Planning {
   run Schedule(
-    replica() + [BundleOf(1, false, false, ["a"]), Runs("a", "x-0"), Exited("x-0", "n1", "monitor", 30, 1)]
+    replica() + [BundleOf(1, false, false, ["a"]), Runs("a", "x-0"), Exited("x-0", "n1", taskMonitor, 30, exitError)]
   ) at 1
   expect 1.plan
     == chains(
@@ -156,7 +157,7 @@ scenario "the promoted role moves between replicas, and its dependent follows" o
         Primitives(["a"]),
         Runs("a", "n1"),
         WithAs("a", 0, "x", promoted, infinity, "#uname"),
-        BeforeAs("x", "promote", "a", "start", Mandatory, true)
+        BeforeAs("x", taskPromote, "a", taskStart, Mandatory, true)
       ]
   ) at 1
   expect 1.plan
@@ -437,7 +438,9 @@ scenario "a connection is not probed without its container" on Planning {
 }
 
 scenario "a missing agent does not ban a bundled instance" on Planning {
-  run Schedule(replica() + [BundleOf(1, false, false, ["a"]), Exited("a", "x-0", "monitor", 0, 5)]) at 1
+  run Schedule(
+    replica() + [BundleOf(1, false, false, ["a"]), Exited("a", "x-0", taskMonitor, 0, exitNotInstalled)]
+  ) at 1
   expect 1.plan
     == chains(
       [

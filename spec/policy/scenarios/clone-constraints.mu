@@ -1,6 +1,7 @@
 /// Colocations and orderings of clones.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/state: unknown
 use policy/scenarios/setups: cloned, disabled, fails, replicas, single, standby
 use policy/scores: infinity
 
@@ -223,7 +224,7 @@ scenario "constraints on a cloned primitive without history are dropped" on Plan
       With("b", "a", -infinity),
       Before("a", "b"),
       Before("b", "a"),
-      NeedsTicket("a", 0, "stop")
+      NeedsTicket("a", unknown, "stop")
     ]
   ) at 1
   expect 1.plan

@@ -1,6 +1,7 @@
 /// Clones and their limits.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/ocf: exitError, statusPending, taskStop
 use policy/scenarios/setups: cloned, disabled, fails, replica, standby, withoutFencing
 use policy/scores: infinity
 
@@ -168,7 +169,7 @@ scenario "a constraint on a cloned primitive applies to its clone" on Planning {
 }
 
 scenario "a clone does not wait for a blocked instance" on Planning {
-  run Schedule(cloned() + [withoutFencing(), Exited("a", "n1", "stop", 0, 1), disabled("c")]) at 1
+  run Schedule(cloned() + [withoutFencing(), Exited("a", "n1", taskStop, 0, exitError), disabled("c")]) at 1
   expect 1.plan
     == chains(
       [[Pseudo(Stop, "c"), Do(Stop, "a", "n2"), Pseudo(Stopped, "c")], [Pseudo(Stop, "c"), Pseudo(Stopped, "c")]]
@@ -233,7 +234,13 @@ scenario "a clone stops if no node is available" on Planning {
 
 scenario "a pending stop keeps its instance for that node" on Planning {
   run Schedule(
-    [CloneOf("c", "a"), ThirdNode, Ended("a", "n1", "stop", 0, -1), Runs("a", "n2"), RecordedAs("a", "n2", 1)]
+    [
+      CloneOf("c", "a"),
+      ThirdNode,
+      Ended("a", "n1", taskStop, 0, statusPending),
+      Runs("a", "n2"),
+      RecordedAs("a", "n2", 1)
+    ]
   ) at 1
   expect 1.plan
     == chains(

@@ -1,6 +1,7 @@
 /// Muster's additions to the scheduler. Pacemaker lacks them, so the expected values follow Muster's manual.
 
 use policy/models/facts: word
+use policy/ocf: statusCancelled, taskMonitor
 use policy/scores: infinity
 use policy/state: ScoreReason
 use policy/models/plans: chains, Schedule, Planning
@@ -61,7 +62,7 @@ scenario "the controller's comparison of parameters reloads a resource, once it 
 }
 
 scenario "a monitor that is recorded as cancelled starts again" on Planning {
-  run Schedule(single() + [Ended("a", "n1", "monitor", 10, 1)]) at 1
+  run Schedule(single() + [Ended("a", "n1", taskMonitor, 10, statusCancelled)]) at 1
   expect 1.plan == chains([[Every(10, "a", "n1")]])
 }
 

@@ -1,15 +1,21 @@
 /// Failed and pending operations, on-fail and fail counts.
 
 use policy/models/plans: Planning, Schedule, chains
-use policy/scenarios/setups: cloned, fails, grouped, leading, pair, roleMonitors, shutdown, single, standby, stateful,
-  withoutFencing
+use policy/ocf: exitDegraded, exitError, exitFailedPromoted, exitInvalidParameter, exitNoPermission, exitNotConfigured,
+  exitNotInstalled, exitNotRunning, exitOk, exitPromoted, exitUnimplemented, statusNoFenceDevice, statusNoSecrets,
+  statusNotInstalled, statusPending, statusTimedOut, taskMonitor, taskStart, taskStop
+use policy/scenarios/setups: cloned, fails, grouped, pair, shutdown, single, standby, withoutFencing
 use policy/scores: infinity
-use policy/state: promoted
+use policy/state: unknown
 
 scenario "a failed monitor restarts the resource in place" on Planning {
   run Schedule(
     single()
-      + [Exited("a", "n1", "monitor", 10, 7), FailCount("a", "n1", 1), Meta("a", "migration-threshold", Number(2))]
+      + [
+        Exited("a", "n1", taskMonitor, 10, exitNotRunning),
+        FailCount("a", "n1", 1),
+        Meta("a", "migration-threshold", Number(2))
+      ]
   ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n1"), Every(10, "a", "n1")]])
 }
@@ -17,7 +23,11 @@ scenario "a failed monitor restarts the resource in place" on Planning {
 scenario "a resource moves at its migration-threshold" on Planning {
   run Schedule(
     single()
-      + [Exited("a", "n1", "monitor", 10, 1), FailCount("a", "n1", 2), Meta("a", "migration-threshold", Number(2))]
+      + [
+        Exited("a", "n1", taskMonitor, 10, exitError),
+        FailCount("a", "n1", 2),
+        Meta("a", "migration-threshold", Number(2))
+      ]
   ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n2"), Every(10, "a", "n2")]])
   expect 1.scores == { "a": [-infinity, 0] }
@@ -51,9 +61,9 @@ scenario "an expired failure is cleared, and its monitor rescheduled" on Plannin
   run Schedule(
     [
       Primitives(["a"]),
-      Monitored("a", 10, 0),
-      Exited("a", "n1", "start", 0, 0),
-      Exited("a", "n1", "monitor", 10, 1),
+      Monitored("a", 10, unknown),
+      Exited("a", "n1", taskStart, 0, exitOk),
+      Exited("a", "n1", taskMonitor, 10, exitError),
       FailCount("a", "n1", 1),
       Meta("a", "migration-threshold", Number(1)),
       Meta("a", "failure-timeout", Number(99))
@@ -64,7 +74,12 @@ scenario "an expired failure is cleared, and its monitor rescheduled" on Plannin
 
 scenario "a failure counts until failure-timeout has passed" on Planning {
   run Schedule(
-    single() + [Exited("a", "n1", "monitor", 10, 1), FailCount("a", "n1", 1), Meta("a", "failure-timeout", Number(100))]
+    single()
+      + [
+        Exited("a", "n1", taskMonitor, 10, exitError),
+        FailCount("a", "n1", 1),
+        Meta("a", "failure-timeout", Number(100))
+      ]
   ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n1"), Every(10, "a", "n1")]])
 }
@@ -74,10 +89,10 @@ scenario "expired failures of starts and probes are forgotten" on Planning {
     [
       Primitives(["a", "b", "d", "e"]),
       DefaultIf(Known(true), "failure-timeout", Number(10)),
-      Exited("a", "n1", "start", 0, 5),
-      Exited("b", "n1", "monitor", 0, 5),
-      Exited("d", "n1", "start", 0, 9),
-      Exited("e", "n1", "start", 0, 8)
+      Exited("a", "n1", taskStart, 0, exitNotInstalled),
+      Exited("b", "n1", taskMonitor, 0, exitNotInstalled),
+      Exited("d", "n1", taskStart, 0, exitFailedPromoted),
+      Exited("e", "n1", taskStart, 0, exitPromoted)
     ]
   ) at 1
   expect 1.plan
@@ -95,8 +110,8 @@ scenario "on-fail=block leaves the resource, and never expires" on Planning {
   run Schedule(
     pair()
       + [
-        OnFail("a", "monitor", 10, 0, "block"),
-        Exited("a", "n1", "monitor", 10, 1),
+        OnFail("a", taskMonitor, 10, unknown, "block"),
+        Exited("a", "n1", taskMonitor, 10, exitError),
         FailCount("a", "n1", 1),
         Meta("a", "failure-timeout", Number(10)),
         standby("n1")
@@ -110,10 +125,10 @@ scenario "on-fail=ignore does nothing, and on-fail=stop stops" on Planning {
   run Schedule(
     pair()
       + [
-        OnFail("a", "monitor", 10, 0, "ignore"),
-        OnFail("b", "monitor", 10, 0, "stop"),
-        Exited("a", "n1", "monitor", 10, 1),
-        Exited("b", "n1", "monitor", 10, 1),
+        OnFail("a", taskMonitor, 10, unknown, "ignore"),
+        OnFail("b", taskMonitor, 10, unknown, "stop"),
+        Exited("a", "n1", taskMonitor, 10, exitError),
+        Exited("b", "n1", taskMonitor, 10, exitError),
         FailCount("a", "n1", infinity)
       ]
   ) at 1
@@ -122,7 +137,9 @@ scenario "on-fail=ignore does nothing, and on-fail=stop stops" on Planning {
 }
 
 scenario "on-fail=standby empties the node" on Planning {
-  run Schedule(pair() + [OnFail("a", "monitor", 10, 0, "standby"), Exited("a", "n1", "monitor", 10, 1)]) at 1
+  run Schedule(
+    pair() + [OnFail("a", taskMonitor, 10, unknown, "standby"), Exited("a", "n1", taskMonitor, 10, exitError)]
+  ) at 1
   expect 1.plan
     == chains(
       [[Do(Stop, "a", "n1"), Do(Start, "a", "n2"), Every(10, "a", "n2")], [Do(Stop, "b", "n1"), Do(Start, "b", "n2")]]
@@ -133,7 +150,10 @@ scenario "on-fail=standby empties the node" on Planning {
 scenario "on-fail=fence from op_defaults fences the node" on Planning {
   run Schedule(
     single()
-      + [DefaultIf(Operation("monitor", Some(10_000)), "on-fail", Word("fence")), Exited("a", "n1", "monitor", 10, 1)]
+      + [
+        DefaultIf(Operation(taskMonitor, Some(10_000)), "on-fail", Word("fence")),
+        Exited("a", "n1", taskMonitor, 10, exitError)
+      ]
   ) at 1
   expect 1.plan
     == chains(
@@ -146,7 +166,12 @@ scenario "on-fail=fence from op_defaults fences the node" on Planning {
 
 scenario "without fencing, on-fail=fence stops" on Planning {
   run Schedule(
-    single() + [withoutFencing(), DefaultIf(Known(true), "on-fail", Word("fence")), Exited("a", "n1", "monitor", 10, 1)]
+    single()
+      + [
+        withoutFencing(),
+        DefaultIf(Known(true), "on-fail", Word("fence")),
+        Exited("a", "n1", taskMonitor, 10, exitError)
+      ]
   ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1")]])
   expect 1.scores == { "a": [-infinity, -infinity] } and Because("a", NoNode) in 1.reasons
@@ -156,9 +181,9 @@ scenario "on-fail=migrate bans the node, and on-fail=nothing does not" on Planni
   run Schedule(
     pair()
       + [
-        DefaultIf(Operation("start", None), "on-fail", Word("migrate")),
+        DefaultIf(Operation(taskStart, None), "on-fail", Word("migrate")),
         DefaultIf(Known(true), "on-fail", Word("nothing")),
-        Exited("a", "n1", "start", 0, 1),
+        Exited("a", "n1", taskStart, 0, exitError),
         fails("b", "n1")
       ]
   ) at 1
@@ -170,10 +195,10 @@ scenario "the more severe on-fail wins, and outlasts a stop" on Planning {
   run Schedule(
     single()
       + [
-        OnFail("a", "monitor", 20, 0, "stop"),
-        Exited("a", "n1", "monitor", 20, 1),
-        Exited("a", "n1", "monitor", 10, 1),
-        Exited("a", "n1", "stop", 0, 0)
+        OnFail("a", taskMonitor, 20, unknown, "stop"),
+        Exited("a", "n1", taskMonitor, 20, exitError),
+        Exited("a", "n1", taskMonitor, 10, exitError),
+        Exited("a", "n1", taskStop, 0, exitOk)
       ]
   ) at 1
   expect 1.plan == {}
@@ -181,17 +206,21 @@ scenario "the more severe on-fail wins, and outlasts a stop" on Planning {
 }
 
 scenario "a failure that was recovered needs nothing more" on Planning {
-  run Schedule(single() + [Exited("a", "n1", "monitor", 10, 1), Exited("a", "n1", "stop", 0, 0), Runs("a", "n1")]) at 1
+  run Schedule(
+    single() + [Exited("a", "n1", taskMonitor, 10, exitError), Exited("a", "n1", taskStop, 0, exitOk), Runs("a", "n1")]
+  ) at 1
   expect 1.plan == {}
 }
 
 scenario "a monitor that succeeds again, although degraded, needs no recovery" on Planning {
-  run Schedule(single() + [Exited("a", "n1", "monitor", 10, 1), Exited("a", "n1", "monitor", 10, 190)]) at 1
+  run Schedule(
+    single() + [Exited("a", "n1", taskMonitor, 10, exitError), Exited("a", "n1", taskMonitor, 10, exitDegraded)]
+  ) at 1
   expect 1.plan == {}
 }
 
 scenario "a failed stop fences the node" on Planning {
-  run Schedule(single() + [Exited("a", "n1", "stop", 0, 4)]) at 1
+  run Schedule(single() + [Exited("a", "n1", taskStop, 0, exitNoPermission)]) at 1
   expect 1.plan
     == chains(
       [
@@ -203,7 +232,7 @@ scenario "a failed stop fences the node" on Planning {
 }
 
 scenario "without fencing, a failed stop blocks the resource and the shutdown" on Planning {
-  run Schedule(pair() + [withoutFencing(), Exited("a", "n1", "stop", 0, 4), shutdown("n1")]) at 1
+  run Schedule(pair() + [withoutFencing(), Exited("a", "n1", taskStop, 0, exitNoPermission), shutdown("n1")]) at 1
   expect 1.plan == chains([[Do(Stop, "b", "n1"), Do(Start, "b", "n2")]])
   expect 1.scores == { "a": [-infinity, 0], "b": [1, 0] }
 }
@@ -212,10 +241,10 @@ scenario "a failed stop may be ignored or block" on Planning {
   run Schedule(
     pair()
       + [
-        OnFail("a", "stop", 0, 0, "ignore"),
-        OnFail("b", "stop", 0, 0, "block"),
-        Exited("a", "n1", "stop", 0, 1),
-        Exited("b", "n1", "stop", 0, 1)
+        OnFail("a", taskStop, 0, unknown, "ignore"),
+        OnFail("b", taskStop, 0, unknown, "block"),
+        Exited("a", "n1", taskStop, 0, exitError),
+        Exited("b", "n1", taskStop, 0, exitError)
       ]
   ) at 1
   expect 1.plan == chains([[Do(Start, "a", "n1")]])
@@ -223,7 +252,9 @@ scenario "a failed stop may be ignored or block" on Planning {
 }
 
 scenario "a failed stop may be repeated" on Planning {
-  run Schedule(single() + [OnFail("a", "stop", 0, 0, "restart"), Exited("a", "n1", "stop", 0, 1)]) at 1
+  run Schedule(
+    single() + [OnFail("a", taskStop, 0, unknown, "restart"), Exited("a", "n1", taskStop, 0, exitError)]
+  ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n2"), Every(10, "a", "n2")]])
   expect 1.scores == { "a": [-infinity, 0] }
 }
@@ -232,10 +263,10 @@ scenario "a hard error bans the node, and a fatal error all nodes" on Planning {
   run Schedule(
     [
       Primitives(["a", "b", "d", "e"]),
-      Exited("a", "n1", "start", 0, 2),
-      Exited("b", "n1", "start", 0, 3),
-      Exited("d", "n1", "start", 0, 5),
-      Exited("e", "n1", "start", 0, 6)
+      Exited("a", "n1", taskStart, 0, exitInvalidParameter),
+      Exited("b", "n1", taskStart, 0, exitUnimplemented),
+      Exited("d", "n1", taskStart, 0, exitNotInstalled),
+      Exited("e", "n1", taskStart, 0, exitNotConfigured)
     ]
   ) at 1
   expect 1.plan
@@ -255,10 +286,10 @@ scenario "a timeout is a soft error, but a missing agent, device or secret is ha
   run Schedule(
     [
       Primitives(["a", "b", "d", "e"]),
-      Ended("a", "n1", "start", 0, 2),
-      Ended("b", "n1", "start", 0, 7),
-      Ended("d", "n1", "start", 0, 10),
-      Ended("e", "n1", "start", 0, 11)
+      Ended("a", "n1", taskStart, 0, statusTimedOut),
+      Ended("b", "n1", taskStart, 0, statusNotInstalled),
+      Ended("d", "n1", taskStart, 0, statusNoFenceDevice),
+      Ended("e", "n1", taskStart, 0, statusNoSecrets)
     ]
   ) at 1
   expect 1.plan
@@ -274,7 +305,13 @@ scenario "a timeout is a soft error, but a missing agent, device or secret is ha
 }
 
 scenario "a missing agent is not ignored" on Planning {
-  run Schedule([Primitives(["a"]), OnFail("a", "start", 0, 0, "ignore"), Ended("a", "n1", "start", 0, 7)]) at 1
+  run Schedule(
+    [
+      Primitives(["a"]),
+      OnFail("a", taskStart, 0, unknown, "ignore"),
+      Ended("a", "n1", taskStart, 0, statusNotInstalled)
+    ]
+  ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n2")]])
   expect 1.scores == { "a": [-infinity, 0] }
 }
@@ -283,9 +320,9 @@ scenario "a probe that cannot run bans the node, and one that fails needs a stop
   run Schedule(
     [
       Primitives(["a", "b", "d"]),
-      Exited("a", "n1", "monitor", 0, 5),
-      Exited("b", "n1", "monitor", 0, 2),
-      Exited("d", "n1", "monitor", 0, 1)
+      Exited("a", "n1", taskMonitor, 0, exitNotInstalled),
+      Exited("b", "n1", taskMonitor, 0, exitInvalidParameter),
+      Exited("d", "n1", taskMonitor, 0, exitError)
     ]
   ) at 1
   expect 1.plan == chains([[Do(Start, "a", "n2")], [Do(Start, "b", "n2")], [Do(Stop, "d", "n1"), Do(Start, "d", "n1")]])
@@ -293,110 +330,28 @@ scenario "a probe that cannot run bans the node, and one that fails needs a stop
 }
 
 scenario "an unimplemented monitor is a failure" on Planning {
-  run Schedule(single() + [Exited("a", "n1", "monitor", 10, 3)]) at 1
+  run Schedule(single() + [Exited("a", "n1", taskMonitor, 10, exitUnimplemented)]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n1"), Every(10, "a", "n1")]])
 }
 
 scenario "a pending start stays in the graph" on Planning {
-  run Schedule([Primitives(["a", "b"]), Before("a", "b"), Monitored("a", 10, 0), Ended("a", "n2", "start", 0, -1)]) at 1
+  run Schedule(
+    [
+      Primitives(["a", "b"]),
+      Before("a", "b"),
+      Monitored("a", 10, unknown),
+      Ended("a", "n2", taskStart, 0, statusPending)
+    ]
+  ) at 1
   expect 1.plan == chains([[Do(Start, "a", "n2"), Every(10, "a", "n2")], [Do(Start, "a", "n2"), Do(Start, "b", "n1")]])
 }
 
-scenario "a pending promotion is not repeated" on Planning {
-  run Schedule(
-    stateful() + [Runs("p", "n1"), Ended("p", "n1", "promote", 0, -1), Ended("p", "n2", "start", 0, -1)]
-  ) at 1
-  expect 1.plan == chains([[Do(Start, "p", "n2")]])
-  expect 1.scores == { "p": [11, 0, -infinity, 6] } and 1.promotions == [10, 5]
-}
-
-scenario "on-fail=demote demotes and promotes again" on Planning {
-  run Schedule(leading() + [OnFail("p", "monitor", 10, promoted, "demote"), Exited("p", "n1", "monitor", 10, 9)]) at 1
-  expect 1.plan
-    == chains(
-      [
-        [Pseudo(Demote, "m"), Do(Demote, "p", "n1"), Pseudo(Demoted, "m"), Pseudo(Promote, "m")],
-        [Do(Demote, "p", "n1"), Do(Promote, "p", "n1"), Pseudo(Promoted, "m")],
-        [Pseudo(Promote, "m"), Do(Promote, "p", "n1")],
-        [Pseudo(Demote, "m"), Pseudo(Demoted, "m")]
-      ]
-    )
-  expect 1.scores == { "p": [11, -infinity, 0, 6] } and 1.promotions == [10, 5] and 1.urgent == 2
-}
-
-scenario "after on-fail=demote, a demotion completes the recovery" on Planning {
-  run Schedule(
-    leading()
-      + [
-        OnFail("p", "monitor", 10, promoted, "demote"),
-        Exited("p", "n1", "monitor", 10, 9),
-        Exited("p", "n1", "demote", 0, 0)
-      ]
-  ) at 1
-  expect 1.plan == chains([[Pseudo(Promote, "m"), Do(Promote, "p", "n1"), Pseudo(Promoted, "m")]])
-  expect 1.scores == { "p": [11, 0, -infinity, 6] } and 1.promotions == [10, 5] and 1.urgent == 1
-}
-
 scenario "on-fail=demote restarts a resource that is not promoted" on Planning {
-  run Schedule(pair() + [OnFail("a", "monitor", 10, 0, "demote"), Exited("a", "n1", "monitor", 10, 1)]) at 1
+  run Schedule(
+    pair() + [OnFail("a", taskMonitor, 10, unknown, "demote"), Exited("a", "n1", taskMonitor, 10, exitError)]
+  ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n1"), Every(10, "a", "n1")]])
   expect 1.scores == { "a": [1, 0], "b": [1, 0] }
-}
-
-scenario "a failed promoted instance is demoted, restarted and promoted" on Planning {
-  run Schedule(leading() + roleMonitors() + [Exited("p", "n1", "monitor", 10, 9)]) at 1
-  expect 1.plan
-    == chains(
-      [
-        [Pseudo(Demote, "m"), Do(Demote, "p", "n1"), Do(Stop, "p", "n1"), Pseudo(Stopped, "m"), Pseudo(Start, "m")],
-        [Do(Demote, "p", "n1"), Pseudo(Demoted, "m"), Pseudo(Stop, "m"), Do(Stop, "p", "n1"), Do(Start, "p", "n1")],
-        [Do(Demote, "p", "n1"), Do(Promote, "p", "n1"), Every(10, "p", "n1")],
-        [Pseudo(Demote, "m"), Pseudo(Demoted, "m"), Pseudo(Start, "m"), Do(Start, "p", "n1"), Pseudo(Running, "m")],
-        [Do(Start, "p", "n1"), Do(Promote, "p", "n1"), Pseudo(Promoted, "m")],
-        [Do(Start, "p", "n1"), Every(10, "p", "n1")],
-        [Pseudo(Demoted, "m"), Pseudo(Promote, "m"), Do(Promote, "p", "n1")],
-        [Pseudo(Stop, "m"), Pseudo(Stopped, "m"), Pseudo(Promote, "m")],
-        [Pseudo(Start, "m"), Pseudo(Running, "m"), Pseudo(Promote, "m")]
-      ]
-    )
-  expect 1.scores == { "p": [11, -infinity, 0, 6] } and 1.promotions == [10, 5] and 1.urgent == 4
-}
-
-scenario "after a failed promotion, another instance is promoted" on Planning {
-  run Schedule(stateful() + [Runs("p", "n1"), Runs("p", "n2"), Exited("p", "n1", "promote", 0, 1)]) at 1
-  expect 1.plan
-    == chains(
-      [
-        [Pseudo(Demote, "m"), Do(Demote, "p", "n1"), Do(Stop, "p", "n1"), Pseudo(Stopped, "m"), Pseudo(Start, "m")],
-        [Do(Demote, "p", "n1"), Pseudo(Demoted, "m"), Pseudo(Stop, "m"), Do(Stop, "p", "n1"), Do(Start, "p", "n1")],
-        [Pseudo(Demote, "m"), Pseudo(Demoted, "m"), Pseudo(Start, "m"), Do(Start, "p", "n1"), Pseudo(Running, "m")],
-        [Pseudo(Demoted, "m"), Pseudo(Promote, "m"), Do(Promote, "p", "n2"), Pseudo(Promoted, "m")],
-        [Pseudo(Stop, "m"), Pseudo(Stopped, "m"), Pseudo(Promote, "m")],
-        [Pseudo(Start, "m"), Pseudo(Running, "m"), Pseudo(Promote, "m")]
-      ]
-    )
-  expect 1.scores == { "p": [11, -infinity, 0, 6] } and 1.promotions == [-infinity, 5] and 1.urgent == 4
-}
-
-scenario "a failed demotion is followed by a stop" on Planning {
-  run Schedule(leading() + [Exited("p", "n1", "demote", 0, 1)]) at 1
-  expect 1.plan
-    == chains(
-      [
-        [Pseudo(Stop, "m"), Do(Stop, "p", "n1"), Pseudo(Stopped, "m"), Pseudo(Start, "m"), Do(Start, "p", "n1")],
-        [Do(Stop, "p", "n1"), Do(Start, "p", "n1"), Pseudo(Running, "m"), Pseudo(Promote, "m")],
-        [Do(Start, "p", "n1"), Do(Promote, "p", "n1"), Pseudo(Promoted, "m")],
-        [Pseudo(Stop, "m"), Pseudo(Stopped, "m"), Pseudo(Promote, "m"), Do(Promote, "p", "n1")],
-        [Pseudo(Start, "m"), Pseudo(Running, "m")]
-      ]
-    )
-  expect 1.scores == { "p": [11, -infinity, 0, 6] } and 1.promotions == [10, 5] and 1.urgent == 3
-}
-
-scenario "a failed demotion inherits on-fail from the promoted monitor" on Planning {
-  run Schedule(leading() + [OnFail("p", "monitor", 10, promoted, "block"), Exited("p", "n1", "demote", 0, 1)]) at 1
-  expect 1.plan == {}
-  expect 1.scores == { "p": [-infinity, -infinity, 0, 6] } and 1.promotions == [infinity, 5]
 }
 
 scenario "a resource that is active twice restarts, or stops with stop_only" on Planning {
@@ -437,18 +392,22 @@ scenario "a copy on a lost node does not count if the resource requires only quo
 }
 
 scenario "without fencing, on-fail=fence repeats a failed stop" on Planning {
-  run Schedule(single() + [withoutFencing(), OnFail("a", "stop", 0, 0, "fence"), Exited("a", "n1", "stop", 0, 1)]) at 1
+  run Schedule(
+    single() + [withoutFencing(), OnFail("a", taskStop, 0, unknown, "fence"), Exited("a", "n1", taskStop, 0, exitError)]
+  ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1")]])
   expect 1.scores == { "a": [-infinity, -infinity] } and Because("a", NoNode) in 1.reasons
 }
 
 scenario "a pending start after a failed one is recovered" on Planning {
-  run Schedule([Primitives(["a"]), Exited("a", "n1", "start", 0, 1), Ended("a", "n1", "start", 0, -1)]) at 1
+  run Schedule(
+    [Primitives(["a"]), Exited("a", "n1", taskStart, 0, exitError), Ended("a", "n1", taskStart, 0, statusPending)]
+  ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n1")]])
 }
 
 scenario "a pending probe is repeated" on Planning {
-  run Schedule([Primitives(["a"]), Ended("a", "n1", "monitor", 0, -1)]) at 1
+  run Schedule([Primitives(["a"]), Ended("a", "n1", taskMonitor, 0, statusPending)]) at 1
   expect 1.plan == chains([[Do(Monitor, "a", "n1"), Do(Start, "a", "n1")]])
 }
 

@@ -1,11 +1,13 @@
 /// Guest nodes, and resources inside containers.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/ocf: exitError, exitOk, taskMonitor, taskStop
+use policy/state: unknown
 use policy/scenarios/setups: disabled, fails, guest, pair, standby
 use policy/scores: infinity
 
 scenario "a guest starts after its container" on Planning {
-  run Schedule(guest() + [Monitored("a", 10, 0), NothingProbed]) at 1
+  run Schedule(guest() + [Monitored("a", 10, unknown), NothingProbed]) at 1
   expect 1.plan
     == chains(
       [
@@ -89,7 +91,7 @@ scenario "a failed connection restarts its container" on Planning {
         Runs("vm", "n1"),
         Runs("v", "n1"),
         Runs("a", "v"),
-        Exited("v", "n1", "monitor", 30, 1),
+        Exited("v", "n1", taskMonitor, 30, exitError),
         FailCount("v", "n1", 1),
         Meta("vm", "migration-threshold", Number(1))
       ]
@@ -110,7 +112,9 @@ scenario "a failed connection restarts its container" on Planning {
 }
 
 scenario "a failed stop on a guest stops its container" on Planning {
-  run Schedule(guest() + [Runs("vm", "n1"), Runs("v", "n1"), Exited("a", "v", "stop", 0, 1), disabled("vm")]) at 1
+  run Schedule(
+    guest() + [Runs("vm", "n1"), Runs("v", "n1"), Exited("a", "v", taskStop, 0, exitError), disabled("vm")]
+  ) at 1
   expect 1.plan
     == chains(
       [
@@ -167,7 +171,7 @@ scenario "a failed resource restarts the container that it is in" on Planning {
 }
 
 scenario "a failed stop inside a container restarts the container" on Planning {
-  run Schedule(pair() + [Inside("b", "a"), Exited("b", "n1", "stop", 0, 1)]) at 1
+  run Schedule(pair() + [Inside("b", "a"), Exited("b", "n1", taskStop, 0, exitError)]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n1"), Do(Start, "b", "n1")]])
   expect 1.scores == { "a": [1, 0], "b": [0, -infinity] }
 }
@@ -186,7 +190,9 @@ scenario "a resource inside a guest's container runs on that guest" on Planning 
 }
 
 scenario "a monitor on a guest is cancelled" on Planning {
-  run Schedule(guest() + [Runs("vm", "n1"), Runs("v", "n1"), Runs("a", "v"), Exited("a", "v", "monitor", 10, 0)]) at 1
+  run Schedule(
+    guest() + [Runs("vm", "n1"), Runs("v", "n1"), Runs("a", "v"), Exited("a", "v", taskMonitor, 10, exitOk)]
+  ) at 1
   expect 1.plan == chains([[Cancels(10, "a", "v")]])
   expect 1.scores == { "a": [0, 0, 10], "v": [0, -infinity, -infinity], "vm": [0, 0, -infinity] }
 }

@@ -1,11 +1,14 @@
 /// Live migration, and its recovery at each step.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/ocf: exitError, exitNotRunning, exitOk, exitUnknown, statusPending, taskDemote, taskMigrateFrom,
+  taskMigrateTo, taskMonitor, taskPromote, taskStart, taskStop
+use policy/state: unknown
 use policy/scenarios/setups: disabled, fails, leading, mobile, pair, standby, stateful
 use policy/scores: infinity
 
 scenario "a resource migrates after its probe" on Planning {
-  run Schedule(mobile() + [Monitored("a", 10, 0), Unprobed("a", "n2")]) at 1
+  run Schedule(mobile() + [Monitored("a", 10, unknown), Unprobed("a", "n2")]) at 1
   expect 1.plan
     == chains(
       [
@@ -25,7 +28,7 @@ scenario "a failed resource does not migrate" on Planning {
 }
 
 scenario "a partial migration continues" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), ThirdNode, Unprobed("a", "n3")]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitOk), ThirdNode, Unprobed("a", "n3")]) at 1
   expect 1.plan
     == chains(
       [
@@ -38,7 +41,9 @@ scenario "a partial migration continues" on Planning {
 }
 
 scenario "a partial migration to a node in standby is abandoned" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), Migrated("a", "migrate_from", -1), standby("n2")]) at 1
+  run Schedule(
+    mobile() + [Migrated("a", taskMigrateTo, exitOk), Migrated("a", taskMigrateFrom, exitUnknown), standby("n2")]
+  ) at 1
   expect 1.plan
     == chains(
       [
@@ -51,13 +56,13 @@ scenario "a partial migration to a node in standby is abandoned" on Planning {
 }
 
 scenario "a partial migration to a lost node is recovered" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), NodeLost("n2")]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitOk), NodeLost("n2")]) at 1
   expect 1.plan == chains([[OnNode(Fence, "n2"), Do(Start, "a", "n1")], [Do(Stop, "a", "n1"), Do(Start, "a", "n1")]])
   expect 1.scores == { "a": [0, 10] } and Because("n2", Departed) in 1.reasons
 }
 
 scenario "a partial migration from a lost node is recovered" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), NodeLost("n1")]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitOk), NodeLost("n1")]) at 1
   expect 1.plan
     == chains(
       [
@@ -70,7 +75,7 @@ scenario "a partial migration from a lost node is recovered" on Planning {
 }
 
 scenario "a pending migration from a lost node is stopped on its target" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", -1), NodeLost("n1")]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitUnknown), NodeLost("n1")]) at 1
   expect 1.plan
     == chains(
       [
@@ -83,59 +88,73 @@ scenario "a pending migration from a lost node is stopped on its target" on Plan
 }
 
 scenario "a dangling migration needs only the stop on its source" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), Migrated("a", "migrate_from", 0)]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitOk), Migrated("a", taskMigrateFrom, exitOk)]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1")]])
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "a complete migration needs nothing" on Planning {
   run Schedule(
-    mobile() + [Migrated("a", "migrate_to", 0), Migrated("a", "migrate_from", 0), Exited("a", "n1", "stop", 0, 0)]
+    mobile()
+      + [
+        Migrated("a", taskMigrateTo, exitOk),
+        Migrated("a", taskMigrateFrom, exitOk),
+        Exited("a", "n1", taskStop, 0, exitOk)
+      ]
   ) at 1
   expect 1.plan == {}
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "a failed migrate_to stops both nodes" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 1)]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitError)]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n2")], [Do(Stop, "a", "n2"), Do(Start, "a", "n2")]])
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "a failed migrate_from stops both nodes" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), Migrated("a", "migrate_from", 1)]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitOk), Migrated("a", taskMigrateFrom, exitError)]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n2"), Do(Start, "a", "n2")], [Do(Stop, "a", "n1"), Do(Start, "a", "n2")]])
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "a later probe spares the target of a failed migration" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 1), Exited("a", "n2", "monitor", 0, 7)]) at 1
+  run Schedule(
+    mobile() + [Migrated("a", taskMigrateTo, exitError), Exited("a", "n2", taskMonitor, 0, exitNotRunning)]
+  ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n2")]])
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "a later stop spares the target of a failed migration" on Planning {
   run Schedule(
-    mobile() + [Migrated("a", "migrate_to", 0), Migrated("a", "migrate_from", 1), Exited("a", "n2", "stop", 0, 0)]
+    mobile()
+      + [
+        Migrated("a", taskMigrateTo, exitOk),
+        Migrated("a", taskMigrateFrom, exitError),
+        Exited("a", "n2", taskStop, 0, exitOk)
+      ]
   ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n2")]])
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "later operations on both nodes supersede a migration" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), Exited("a", "n1", "stop", 0, 0), Runs("a", "n2")]) at 1
+  run Schedule(
+    mobile() + [Migrated("a", taskMigrateTo, exitOk), Exited("a", "n1", taskStop, 0, exitOk), Runs("a", "n2")]
+  ) at 1
   expect 1.plan == {}
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "a migration whose source has stopped is recovered on its target" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), Exited("a", "n1", "stop", 0, 0)]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitOk), Exited("a", "n1", taskStop, 0, exitOk)]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n2"), Do(Start, "a", "n2")]])
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "a migration to an unprobed target begins again" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), Unprobed("a", "n2")]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitOk), Unprobed("a", "n2")]) at 1
   expect 1.plan
     == chains(
       [
@@ -192,7 +211,8 @@ scenario "a dependent stops while its primary migrates" on Planning {
 
 scenario "a partial migration waits for the stop of a dependent" on Planning {
   run Schedule(
-    mobile() + [Primitives(["b"]), Runs("b", "n1"), disabled("b"), Before("a", "b"), Migrated("a", "migrate_to", 0)]
+    mobile()
+      + [Primitives(["b"]), Runs("b", "n1"), disabled("b"), Before("a", "b"), Migrated("a", taskMigrateTo, exitOk)]
   ) at 1
   expect 1.plan
     == chains(
@@ -223,7 +243,9 @@ scenario "a resource migrates before the instance below it stops" on Planning {
 
 scenario "a migration waits for a promotion" on Planning {
   run Schedule(
-    mobile() + stateful() + [Runs("p", "n1"), Runs("p", "n2"), BeforeAs("m", "promote", "a", "start", Optional, true)]
+    mobile()
+      + stateful()
+      + [Runs("p", "n1"), Runs("p", "n2"), BeforeAs("m", taskPromote, "a", taskStart, Optional, true)]
   ) at 1
   expect 1.plan
     == chains(
@@ -238,34 +260,43 @@ scenario "a migration waits for a promotion" on Planning {
 }
 
 scenario "a failed migration to a lost node is recovered on its source" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 1), NodeLost("n2")]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitError), NodeLost("n2")]) at 1
   expect 1.plan == chains([[OnNode(Fence, "n2"), Do(Start, "a", "n1")], [Do(Stop, "a", "n1"), Do(Start, "a", "n1")]])
   expect 1.scores == { "a": [0, 10] } and Because("n2", Departed) in 1.reasons
 }
 
 scenario "a failed migrate_from spares a source that has stopped" on Planning {
   run Schedule(
-    mobile() + [Migrated("a", "migrate_to", 0), Migrated("a", "migrate_from", 1), Exited("a", "n1", "stop", 0, 0)]
+    mobile()
+      + [
+        Migrated("a", taskMigrateTo, exitOk),
+        Migrated("a", taskMigrateFrom, exitError),
+        Exited("a", "n1", taskStop, 0, exitOk)
+      ]
   ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n2"), Do(Start, "a", "n2")]])
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "a migration to a lost node starts again on its stopped source" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), Exited("a", "n1", "stop", 0, 0), NodeLost("n2")]) at 1
+  run Schedule(
+    mobile() + [Migrated("a", taskMigrateTo, exitOk), Exited("a", "n1", taskStop, 0, exitOk), NodeLost("n2")]
+  ) at 1
   expect 1.plan == chains([[OnNode(Fence, "n2"), Do(Start, "a", "n1")]])
   expect 1.scores == { "a": [0, 10] } and Because("n2", Departed) in 1.reasons
 }
 
 scenario "a pending start on the target supersedes a migration" on Planning {
-  run Schedule(mobile() + [Migrated("a", "migrate_to", 0), Ended("a", "n2", "start", 0, -1)]) at 1
+  run Schedule(mobile() + [Migrated("a", taskMigrateTo, exitOk), Ended("a", "n2", taskStart, 0, statusPending)]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n2")], [Do(Stop, "a", "n2"), Do(Start, "a", "n2")]])
   expect 1.scores == { "a": [0, 10] }
 }
 
 scenario "a migration waits for a demotion" on Planning {
   run Schedule(
-    mobile() + leading() + [Meta("m", "promoted-max", Number(0)), BeforeAs("m", "demote", "a", "stop", Optional, false)]
+    mobile()
+      + leading()
+      + [Meta("m", "promoted-max", Number(0)), BeforeAs("m", taskDemote, "a", taskStop, Optional, false)]
   ) at 1
   expect 1.plan
     == chains(

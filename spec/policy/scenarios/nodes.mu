@@ -1,11 +1,12 @@
 /// The states of nodes, fencing, unfencing, shutdowns and quorum.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/state: unknown
 use policy/scenarios/setups: cloned, fails, leading, pair, shutdown, single, stateful, unmanaged, withoutFencing
 use policy/scores: infinity
 
 scenario "a lost node is fenced before its resource starts elsewhere" on Planning {
-  run Schedule([Primitives(["a"]), Monitored("a", 10, 0), Runs("a", "n2"), NodeLost("n2")]) at 1
+  run Schedule([Primitives(["a"]), Monitored("a", 10, unknown), Runs("a", "n2"), NodeLost("n2")]) at 1
   expect 1.plan
     == chains(
       [

@@ -1,6 +1,7 @@
 /// Notifications of clones.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/state: unknown
 use policy/scenarios/setups: cloned, disabled, fails, leading, replica, standby
 use policy/scores: infinity
 
@@ -9,7 +10,7 @@ scenario "a starting instance is notified only afterwards, before monitors and d
     [
       CloneOf("c", "a"),
       Meta("c", "notify", Yes),
-      Monitored("a", 10, 0),
+      Monitored("a", 10, unknown),
       Runs("a", "n1"),
       Primitives(["b"]),
       Before("c", "b")

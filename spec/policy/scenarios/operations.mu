@@ -1,12 +1,13 @@
 /// Probes, recurring monitors and changed definitions.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/ocf: exitDegradedPromoted, exitError, exitNotRunning, exitOk, statusPending, taskMonitor, taskStart, taskStop
 use policy/scenarios/setups: cloned, disabled, grouped, pair, roleMonitors, shutdown, single, stateful, unmanaged
 use policy/scores: infinity
-use policy/state: stopped
+use policy/state: stopped, unknown
 
 scenario "a resource is probed on every node before it starts" on Planning {
-  run Schedule([Primitives(["a"]), Monitored("a", 10, 0), NothingProbed]) at 1
+  run Schedule([Primitives(["a"]), Monitored("a", 10, unknown), NothingProbed]) at 1
   expect 1.plan
     == chains(
       [
@@ -49,13 +50,15 @@ scenario "exclusive discovery confines a clone" on Planning {
 }
 
 scenario "a resource that a probe finds active stays there" on Planning {
-  run Schedule([Primitives(["a"]), Monitored("a", 10, 0), Exited("a", "n2", "monitor", 0, 0)]) at 1
+  run Schedule([Primitives(["a"]), Monitored("a", 10, unknown), Exited("a", "n2", taskMonitor, 0, exitOk)]) at 1
   expect 1.plan == chains([[Every(10, "a", "n2")]])
 }
 
 scenario "probes find the roles of instances" on Planning {
   run Schedule(
-    stateful() + roleMonitors() + [Exited("p", "n1", "monitor", 0, 191), Exited("p", "n2", "monitor", 0, 0)]
+    stateful()
+      + roleMonitors()
+      + [Exited("p", "n1", taskMonitor, 0, exitDegradedPromoted), Exited("p", "n2", taskMonitor, 0, exitOk)]
   ) at 1
   expect 1.plan == chains([[Every(10, "p", "n1")], [Every(20, "p", "n2")]])
   expect 1.scores == { "p": [11, 0, -infinity, 6] } and 1.promotions == [10, 5]
@@ -162,7 +165,7 @@ scenario "a shutdown does not wait for the probes of another node" on Planning {
 
 scenario "a monitor for the stopped role changes nodes with its resource" on Planning {
   run Schedule(
-    single() + [Monitored("a", 20, stopped), Exited("a", "n2", "monitor", 20, 7), Prefers("a", "n2", 10)]
+    single() + [Monitored("a", 20, stopped), Exited("a", "n2", taskMonitor, 20, exitNotRunning), Prefers("a", "n2", 10)]
   ) at 1
   expect 1.plan
     == chains(
@@ -192,9 +195,9 @@ scenario "an unmanaged resource is probed and monitored" on Planning {
     [
       Primitives(["a"]),
       unmanaged("a"),
-      Monitored("a", 10, 0),
+      Monitored("a", 10, unknown),
       Monitored("a", 20, stopped),
-      Exited("a", "n1", "start", 0, 0),
+      Exited("a", "n1", taskStart, 0, exitOk),
       Unprobed("a", "n2")
     ]
   ) at 1
@@ -203,7 +206,7 @@ scenario "an unmanaged resource is probed and monitored" on Planning {
 }
 
 scenario "a monitor that is no longer configured is cancelled" on Planning {
-  run Schedule(single() + [Exited("a", "n1", "monitor", 20, 0), FailCount("a", "n1", 1)]) at 1
+  run Schedule(single() + [Exited("a", "n1", taskMonitor, 20, exitOk), FailCount("a", "n1", 1)]) at 1
   expect 1.plan == chains([[Do(ClearFailures, "a", "n1")], [Cancels(20, "a", "n1")]])
 }
 
@@ -219,7 +222,7 @@ scenario "orphans and their monitors may be left alone" on Planning {
     single()
       + [
         Runs("b", "n1"),
-        Exited("a", "n1", "monitor", 20, 0),
+        Exited("a", "n1", taskMonitor, 20, exitOk),
         Property("stop-orphan-resources", No),
         Property("stop-orphan-actions", No)
       ]
@@ -267,8 +270,8 @@ scenario "a changed parameter clears a failed start" on Planning {
   run Schedule(
     [
       Primitives(["a"]),
-      Exited("a", "n1", "start", 0, 1),
-      Exited("a", "n1", "stop", 0, 0),
+      Exited("a", "n1", taskStart, 0, exitError),
+      Exited("a", "n1", taskStop, 0, exitOk),
       FailCount("a", "n1", infinity),
       Changed("a", 0, Restarting)
     ]
@@ -323,7 +326,7 @@ scenario "a changed parameter restarts and promotes a promoted instance" on Plan
 }
 
 scenario "a pending start with a reloadable change is restarted" on Planning {
-  run Schedule([Primitives(["a"]), Ended("a", "n1", "start", 0, -1), Changed("a", 0, Reloadable)]) at 1
+  run Schedule([Primitives(["a"]), Ended("a", "n1", taskStart, 0, statusPending), Changed("a", 0, Reloadable)]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n1")]])
 }
 

@@ -1,9 +1,10 @@
 /// Ordering constraints, sets, groups and tickets.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/ocf: exitError, taskStart, taskStop
 use policy/scenarios/setups: disabled, fails, grouped, leading, pair, single, standby, unmanaged, withoutFencing
 use policy/scores: infinity
-use policy/state: promoted
+use policy/state: promoted, unknown
 
 scenario "a mandatory order restarts the dependent" on Planning {
   run Schedule(pair() + [Before("a", "b"), fails("a", "n1")]) at 1
@@ -18,13 +19,13 @@ scenario "a mandatory order restarts the dependent" on Planning {
 }
 
 scenario "an optional order restarts nothing" on Planning {
-  run Schedule(pair() + [BeforeAs("a", "start", "b", "start", Optional, true), fails("a", "n1")]) at 1
+  run Schedule(pair() + [BeforeAs("a", taskStart, "b", taskStart, Optional, true), fails("a", "n1")]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "a", "n1")]])
   expect 1.scores == { "a": [1, 0], "b": [1, 0] }
 }
 
 scenario "an optional order applies if both act" on Planning {
-  run Schedule(pair() + [BeforeAs("a", "start", "b", "start", Optional, true), standby("n1")]) at 1
+  run Schedule(pair() + [BeforeAs("a", taskStart, "b", taskStart, Optional, true), standby("n1")]) at 1
   expect 1.plan
     == chains(
       [
@@ -36,7 +37,7 @@ scenario "an optional order applies if both act" on Planning {
 }
 
 scenario "a serialised order has no inverse" on Planning {
-  run Schedule(pair() + [BeforeAs("a", "start", "b", "start", Serialize, false), standby("n1")]) at 1
+  run Schedule(pair() + [BeforeAs("a", taskStart, "b", taskStart, Serialize, false), standby("n1")]) at 1
   expect 1.plan
     == chains(
       [[Do(Stop, "a", "n1"), Do(Start, "a", "n2"), Do(Start, "b", "n2")], [Do(Stop, "b", "n1"), Do(Start, "b", "n2")]]
@@ -56,8 +57,8 @@ scenario "an asymmetric order blocks a start, but stops nothing" on Planning {
     pair()
       + [
         Primitives(["d"]),
-        BeforeAs("a", "start", "b", "start", Mandatory, false),
-        BeforeAs("a", "start", "d", "start", Mandatory, false),
+        BeforeAs("a", taskStart, "b", taskStart, Mandatory, false),
+        BeforeAs("a", taskStart, "d", taskStart, Mandatory, false),
         disabled("a")
       ]
   ) at 1
@@ -67,7 +68,7 @@ scenario "an asymmetric order blocks a start, but stops nothing" on Planning {
 }
 
 scenario "an asymmetric order applies to the starts alone" on Planning {
-  run Schedule(pair() + [BeforeAs("a", "start", "b", "start", Mandatory, false), standby("n1")]) at 1
+  run Schedule(pair() + [BeforeAs("a", taskStart, "b", taskStart, Mandatory, false), standby("n1")]) at 1
   expect 1.plan
     == chains(
       [[Do(Stop, "a", "n1"), Do(Start, "a", "n2"), Do(Start, "b", "n2")], [Do(Stop, "b", "n1"), Do(Start, "b", "n2")]]
@@ -76,13 +77,17 @@ scenario "an asymmetric order applies to the starts alone" on Planning {
 }
 
 scenario "a start may be ordered after a stop" on Planning {
-  run Schedule(single() + [Primitives(["b"]), disabled("a"), BeforeAs("a", "stop", "b", "start", Mandatory, true)]) at 1
+  run Schedule(
+    single() + [Primitives(["b"]), disabled("a"), BeforeAs("a", taskStop, "b", taskStart, Mandatory, true)]
+  ) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1"), Do(Start, "b", "n1")]])
   expect 1.scores == { "a": [-infinity, -infinity] } and Because("a", NoNode) in 1.reasons
 }
 
 scenario "a blocked dependent keeps its primary from stopping" on Planning {
-  run Schedule(pair() + [Before("a", "b"), withoutFencing(), Exited("b", "n1", "stop", 0, 1), disabled("a")]) at 1
+  run Schedule(
+    pair() + [Before("a", "b"), withoutFencing(), Exited("b", "n1", taskStop, 0, exitError), disabled("a")]
+  ) at 1
   expect 1.plan == {}
   expect 1.scores == { "a": [-infinity, -infinity], "b": [-infinity, 0] } and Because("a", NoNode) in 1.reasons
 }
@@ -279,38 +284,38 @@ scenario "a group stops before the group that it depends on" on Planning {
 }
 
 scenario "a blocked member keeps earlier members from stopping" on Planning {
-  run Schedule(grouped() + [withoutFencing(), Exited("b", "n1", "stop", 0, 1), disabled("g")]) at 1
+  run Schedule(grouped() + [withoutFencing(), Exited("b", "n1", taskStop, 0, exitError), disabled("g")]) at 1
   expect 1.plan == chains([[Pseudo(Stop, "g")]])
   expect 1.scores == { "a": [-infinity, -infinity], "b": [-infinity, -infinity] }
   expect Because("a", NoNode) in 1.reasons
 }
 
 scenario "a granted ticket lets its resource start" on Planning {
-  run Schedule([Primitives(["a"]), NeedsTicket("a", 0, "stop"), TicketGranted(false)]) at 1
+  run Schedule([Primitives(["a"]), NeedsTicket("a", unknown, "stop"), TicketGranted(false)]) at 1
   expect 1.plan == chains([[Do(Start, "a", "n1")]])
 }
 
 scenario "a ticket in standby stops its resource without fencing" on Planning {
-  run Schedule(single() + [NeedsTicket("a", 0, "fence"), TicketGranted(true)]) at 1
+  run Schedule(single() + [NeedsTicket("a", unknown, "fence"), TicketGranted(true)]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1")]])
   expect 1.scores == { "a": [-infinity, -infinity] } and Because("a", NoNode) in 1.reasons
 }
 
 scenario "loss-policy=fence fences the node" on Planning {
-  run Schedule(single() + [NeedsTicket("a", 0, "fence")]) at 1
+  run Schedule(single() + [NeedsTicket("a", unknown, "fence")]) at 1
   expect 1.plan == chains([[OnNode(Fence, "n1"), Pseudo(Stop, "a")]])
   expect 1.scores == { "a": [-infinity, -infinity] } and Because("n1", TicketLost) in 1.reasons
   expect Because("a", NoNode) in 1.reasons
 }
 
 scenario "without fencing, loss-policy=fence stops" on Planning {
-  run Schedule(single() + [NeedsTicket("a", 0, "fence"), withoutFencing()]) at 1
+  run Schedule(single() + [NeedsTicket("a", unknown, "fence"), withoutFencing()]) at 1
   expect 1.plan == chains([[Do(Stop, "a", "n1")]])
   expect 1.scores == { "a": [-infinity, -infinity] } and Because("a", NoNode) in 1.reasons
 }
 
 scenario "loss-policy=freeze blocks the resource, and the stop of its primary" on Planning {
-  run Schedule(pair() + [NeedsTicket("b", 0, "freeze"), Before("a", "b"), disabled("a")]) at 1
+  run Schedule(pair() + [NeedsTicket("b", unknown, "freeze"), Before("a", "b"), disabled("a")]) at 1
   expect 1.plan == {}
   expect 1.scores == { "a": [-infinity, -infinity] } and Because("a", NoNode) in 1.reasons
 }

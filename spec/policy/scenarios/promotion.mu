@@ -1,6 +1,7 @@
 /// Promotable clones.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/ocf: exitNotRunning, exitOk, exitPromoted, taskDemote, taskMonitor, taskPromote
 use policy/scenarios/setups: disabled, leading, roleMonitors, stateful, unmanaged
 use policy/scores: infinity
 use policy/state: promoted
@@ -115,7 +116,7 @@ scenario "an unmanaged clone keeps its roles" on Planning {
 }
 
 scenario "a primitive that is found promoted is demoted and restarted" on Planning {
-  run Schedule([Primitives(["a"]), Exited("a", "n1", "monitor", 0, 8)]) at 1
+  run Schedule([Primitives(["a"]), Exited("a", "n1", taskMonitor, 0, exitPromoted)]) at 1
   expect 1.plan == chains([[Do(Demote, "a", "n1"), Do(Stop, "a", "n1"), Do(Start, "a", "n1")]])
 }
 
@@ -173,13 +174,13 @@ scenario "promoted-node-max limits the instances of a unique clone" on Planning 
 }
 
 scenario "a promotion alone shows that an instance runs" on Planning {
-  run Schedule(stateful() + [Exited("p", "n1", "promote", 0, 0), Exited("p", "n2", "demote", 0, 0)]) at 1
+  run Schedule(stateful() + [Exited("p", "n1", taskPromote, 0, exitOk), Exited("p", "n2", taskDemote, 0, exitOk)]) at 1
   expect 1.plan == {}
   expect 1.scores == { "p": [11, 0, -infinity, 6] } and 1.promotions == [10, 5]
 }
 
 scenario "a demotion that finds its instance stopped is recovered" on Planning {
-  run Schedule(leading() + [Exited("p", "n1", "demote", 0, 7)]) at 1
+  run Schedule(leading() + [Exited("p", "n1", taskDemote, 0, exitNotRunning)]) at 1
   expect 1.plan
     == chains(
       [
@@ -194,7 +195,7 @@ scenario "a demotion that finds its instance stopped is recovered" on Planning {
 }
 
 scenario "a monitor for another role is cancelled" on Planning {
-  run Schedule(leading() + [Monitored("p", 10, promoted), Exited("p", "n2", "monitor", 10, 0)]) at 1
+  run Schedule(leading() + [Monitored("p", 10, promoted), Exited("p", "n2", taskMonitor, 10, exitOk)]) at 1
   expect 1.plan == chains([[Cancels(10, "p", "n2")]])
   expect 1.scores == { "p": [11, 0, -infinity, 6] } and 1.promotions == [10, 5]
 }

@@ -1,12 +1,13 @@
 /// Remote nodes and their connections.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/ocf: exitError, exitOk, statusNotConnected, taskMigrateTo, taskMonitor, taskStart, taskStop
 use policy/scenarios/setups: disabled, remote, shutdown, standby, unmanaged, withoutFencing
 use policy/scores: infinity
-use policy/state: promoted
+use policy/state: promoted, unknown
 
 scenario "a connection starts before the actions on its node" on Planning {
-  run Schedule(remote() + [Monitored("a", 10, 0), NothingProbed]) at 1
+  run Schedule(remote() + [Monitored("a", 10, unknown), NothingProbed]) at 1
   expect 1.plan
     == chains(
       [
@@ -67,7 +68,7 @@ scenario "a connection migrates without disturbing its node" on Planning {
 }
 
 scenario "a stop waits for a partially migrated connection" on Planning {
-  run Schedule(remote() + [Runs("r", "n1"), Runs("a", "r"), Migrated("r", "migrate_to", 0), disabled("a")]) at 1
+  run Schedule(remote() + [Runs("r", "n1"), Runs("a", "r"), Migrated("r", taskMigrateTo, exitOk), disabled("a")]) at 1
   expect 1.plan
     == chains(
       [
@@ -80,7 +81,7 @@ scenario "a stop waits for a partially migrated connection" on Planning {
 }
 
 scenario "a failed connection fences its node" on Planning {
-  run Schedule(remote() + [Runs("r", "n1"), Runs("a", "r"), Exited("r", "n1", "monitor", 30, 1)]) at 1
+  run Schedule(remote() + [Runs("r", "n1"), Runs("a", "r"), Exited("r", "n1", taskMonitor, 30, exitError)]) at 1
   expect 1.plan
     == chains(
       [
@@ -94,13 +95,13 @@ scenario "a failed connection fences its node" on Planning {
 }
 
 scenario "a failed connection that is unmanaged is not recovered" on Planning {
-  run Schedule(remote() + [Runs("r", "n1"), Exited("r", "n1", "monitor", 30, 1), unmanaged("r")]) at 1
+  run Schedule(remote() + [Runs("r", "n1"), Exited("r", "n1", taskMonitor, 30, exitError), unmanaged("r")]) at 1
   expect 1.plan == chains([[Do(Start, "a", "n2")], [OnNode(MaintenanceUpdate, "")]])
   expect 1.scores == { "a": [0, 0, 10], "r": [-infinity, -infinity, -infinity] }
 }
 
 scenario "a connection on a lost node recovers without fencing its own" on Planning {
-  run Schedule(remote() + [Runs("r", "n2"), Runs("a", "r"), Monitored("a", 10, 0), NodeLost("n2")]) at 1
+  run Schedule(remote() + [Runs("r", "n2"), Runs("a", "r"), Monitored("a", 10, unknown), NodeLost("n2")]) at 1
   expect 1.plan
     == chains(
       [
@@ -166,7 +167,7 @@ scenario "with reconnect_interval, a failed connection stays stopped" on Plannin
         Meta("r", "#pause", Number(60)),
         Runs("r", "n1"),
         Runs("a", "r"),
-        Exited("r", "n1", "monitor", 30, 1),
+        Exited("r", "n1", taskMonitor, 30, exitError),
         FailCount("r", "n1", 1)
       ]
   ) at 1
@@ -189,7 +190,7 @@ scenario "a fenced node is not fenced again during reconnect_interval" on Planni
       + [
         Meta("r", "#pause", Number(600)),
         Runs("r", "n1"),
-        Exited("r", "n1", "monitor", 30, 1),
+        Exited("r", "n1", taskMonitor, 30, exitError),
         FailCount("r", "n1", 1),
         NodeAttribute("r", "#fenced", Number(1))
       ]
@@ -203,8 +204,8 @@ scenario "after reconnect_interval, the failure is cleared before the connection
     remote()
       + [
         Meta("r", "#pause", Number(60)),
-        Exited("r", "n1", "monitor", 30, 1),
-        Exited("r", "n1", "stop", 0, 0),
+        Exited("r", "n1", taskMonitor, 30, exitError),
+        Exited("r", "n1", taskStop, 0, exitOk),
         FailCount("r", "n1", 1),
         NodeAttribute("r", "#fenced", Number(1))
       ]
@@ -220,7 +221,7 @@ scenario "after reconnect_interval, the failure is cleared before the connection
 }
 
 scenario "an unreachable executor fails its connection" on Planning {
-  run Schedule(remote() + [Runs("r", "n1"), Ended("a", "r", "start", 0, 8)]) at 1
+  run Schedule(remote() + [Runs("r", "n1"), Ended("a", "r", taskStart, 0, statusNotConnected)]) at 1
   expect 1.plan
     == chains(
       [
@@ -233,7 +234,7 @@ scenario "an unreachable executor fails its connection" on Planning {
 }
 
 scenario "without quorum, a remote node is fenced if all nodes are online" on Planning {
-  run Schedule(remote() + [Runs("r", "n1"), Exited("a", "r", "stop", 0, 1), WithoutQuorum]) at 1
+  run Schedule(remote() + [Runs("r", "n1"), Exited("a", "r", taskStop, 0, exitError), WithoutQuorum]) at 1
   expect 1.plan == chains([[OnNode(Fence, "r"), Pseudo(Stop, "a"), Do(Stop, "r", "n1")]])
   expect 1.scores == { "a": [0, 0, -infinity], "r": [0, 0, -infinity] } and Because("r", NoQuorum) in 1.reasons
   expect Because("a", NoQuorum) in 1.reasons
@@ -307,7 +308,7 @@ scenario "a fenced node that is to shut down is fenced again" on Planning {
       + [
         Meta("r", "#pause", Number(600)),
         Runs("r", "n1"),
-        Exited("r", "n1", "monitor", 30, 1),
+        Exited("r", "n1", taskMonitor, 30, exitError),
         FailCount("r", "n1", 1),
         NodeAttribute("r", "#fenced", Number(1)),
         shutdown("r")
@@ -331,7 +332,7 @@ scenario "without fencing, the history of a disconnected node is discarded" on P
 }
 
 scenario "an unreachable executor does not fail an unmanaged connection" on Planning {
-  run Schedule(remote() + [Runs("r", "n1"), unmanaged("r"), Ended("a", "r", "start", 0, 8)]) at 1
+  run Schedule(remote() + [Runs("r", "n1"), unmanaged("r"), Ended("a", "r", taskStart, 0, statusNotConnected)]) at 1
   expect 1.plan == chains([[OnNode(MaintenanceUpdate, "")]])
   expect 1.scores == { "a": [0, 0, infinity], "r": [infinity, 0, 0] }
 }

@@ -1,6 +1,7 @@
 /// Colocations and orderings of the roles of promotable clones.
 
 use policy/models/plans: Planning, Schedule, chains
+use policy/ocf: taskDemote, taskPromote, taskStart
 use policy/scenarios/setups: disabled, leading, pair, single, stateful
 use policy/scores: infinity
 use policy/state: promoted, started, unpromoted
@@ -13,7 +14,7 @@ scenario "a dependent draws the promoted role, and follows it" on Planning {
         Runs("a", "n1"),
         Prefers("a", "n2", 50),
         WithAs("a", 0, "m", promoted, infinity, "#uname"),
-        BeforeAs("m", "promote", "a", "start", Mandatory, true)
+        BeforeAs("m", taskPromote, "a", taskStart, Mandatory, true)
       ]
   ) at 1
   expect 1.plan
@@ -128,7 +129,7 @@ scenario "a promotion that is blocked blocks its dependent" on Planning {
         Runs("p", "n2"),
         Primitives(["a", "b"]),
         disabled("a"),
-        BeforeAs("a", "start", "m", "promote", Mandatory, true),
+        BeforeAs("a", taskStart, "m", taskPromote, Mandatory, true),
         WithAs("b", 0, "m", promoted, infinity, "#uname")
       ]
   ) at 1
@@ -143,7 +144,7 @@ scenario "a start may be ordered after a demotion" on Planning {
       + [
         Primitives(["a"]),
         Meta("m", "promoted-max", Number(0)),
-        BeforeAs("m", "demote", "a", "start", Mandatory, true)
+        BeforeAs("m", taskDemote, "a", taskStart, Mandatory, true)
       ]
   ) at 1
   expect 1.plan
@@ -196,7 +197,7 @@ scenario "an instance that an ordering restarts is not promoted again, although 
         NodeOff("n2"),
         Before("b", "m"),
         WithAs("a", 0, "m", promoted, infinity, "#uname"),
-        BeforeAs("m", "promote", "a", "start", Mandatory, true)
+        BeforeAs("m", taskPromote, "a", taskStart, Mandatory, true)
       ]
   ) at 1
   expect 1.plan

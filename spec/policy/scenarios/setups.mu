@@ -4,10 +4,11 @@
 /// unless their file says otherwise. `chains` and the variables of `Planner` are described in policy/models/plans.
 
 use policy/models/facts: Fact
-use policy/state: promoted, unpromoted
+use policy/ocf: exitError, taskAsyncmon
+use policy/state: promoted, unpromoted, unknown
 
 /// The monitored primitive a runs on n1.
-fn single(): list<Fact> = [Primitives(["a"]), Monitored("a", 10, 0), Runs("a", "n1")]
+fn single(): list<Fact> = [Primitives(["a"]), Monitored("a", 10, unknown), Runs("a", "n1")]
 
 /// The primitives a and b run on n1, and prefer to stay.
 fn pair(): list<Fact> =
@@ -52,8 +53,8 @@ fn unmanaged(name: text): Fact = Meta(name, "is-managed", No)
 fn withoutFencing(): Fact = Property("stonith-enabled", No)
 
 /// The agent has reported a failure outside any operation.
-fn fails(name: text, node: text): Fact = Exited(name, node, "asyncmon", 0, 1)
+fn fails(name: text, node: text): Fact = Exited(name, node, taskAsyncmon, 0, exitError)
 
 /// The primitive a needs the ticket. Its absence is needed by b, or by the promoted role of m.
-fn opposites(): list<Fact> = [Primitives(["a", "b"]), NeedsTicket("a", 0, ""), NeedsNoTicket("b", 0, "")]
-fn oppositeRole(): list<Fact> = [NeedsTicket("a", 0, ""), NeedsNoTicket("m", promoted, "")]
+fn opposites(): list<Fact> = [Primitives(["a", "b"]), NeedsTicket("a", unknown, ""), NeedsNoTicket("b", unknown, "")]
+fn oppositeRole(): list<Fact> = [NeedsTicket("a", unknown, ""), NeedsNoTicket("m", promoted, "")]

@@ -4,6 +4,7 @@
 /// `r` is the index of a resource, and `h` that of a node.
 
 use policy/cib: Operation, OpHistoryEntry
+use policy/ocf: taskDemote, taskMonitor, taskPromote, taskStart, taskStop
 use policy/scores: plus
 use policy/state: SchedulerState, promoted, started, stopped, unpromoted
 use policy/values: Value, merged, emptyContext, durationValue, textValue
@@ -45,14 +46,14 @@ fn operationOptions(work: SchedulerState, r: int, task: text, interval: int): ma
 fn onFailOf(work: SchedulerState, r: int, task: text, interval: int): text {
   let configured = textValue(operationOptions(work, r, task, interval), "on-fail", "")
   let fencing = work.options.fencing
-  let inherited = if task == "demote" then promotedMonitorOnFail(work.resources[r].operations) else ""
+  let inherited = if task == taskDemote then promotedMonitorOnFail(work.resources[r].operations) else ""
   // An unmanaged connection gets its default, whatever is configured.
   let forced = losesConnection(work, r, task, interval) and not work.resources[r].managed
   let fallback = defaultOnFail(work, r, task, interval)
   if fallback != "" and (configured == "" and inherited == "" or configured == "restart-container" or forced) {
     return fallback
   }
-  if task == "stop" {
+  if task == taskStop {
     if configured == "ignore" or configured == "nothing" { return "ignore" }
     if configured == "block" { return "block" }
     if configured == "restart" or configured == "migrate" {
@@ -62,7 +63,7 @@ fn onFailOf(work: SchedulerState, r: int, task: text, interval: int): text {
   }
   let wanted = if configured == "" then inherited else configured
   let demotes =
-    task == "promote"
+    task == taskPromote
       or exists o in work.resources[r].operations:
         o.name == task and o.interval == interval and o.role == promoted and interval > 0
   return match wanted {
@@ -87,7 +88,7 @@ fn defaultOnFail(work: SchedulerState, r: int, task: text, interval: int): text 
 
 /// Whether the failure of this operation means that the connection to a remote node is lost.
 fn losesConnection(work: SchedulerState, r: int, task: text, interval: int): bool = match work.resources[r].remoteNode {
-  Some(h) => work.nodes[h].kind == Remote and task != "start" and (task != "monitor" or interval > 0)
+  Some(h) => work.nodes[h].kind == Remote and task != taskStart and (task != taskMonitor or interval > 0)
   None => false
 }
 
@@ -97,7 +98,7 @@ fn promotedMonitorOnFail(operations: list<Operation>): text {
   let policies = [
     textValue(o.values, "on-fail", "")
     for o in operations
-    where o.name == "monitor"
+    where o.name == taskMonitor
       and o.interval > 0
       and o.role == promoted
       and textValue(o.values, "on-fail", "demote") != "demote"
@@ -107,7 +108,7 @@ fn promotedMonitorOnFail(operations: list<Operation>): text {
 
 /// The role that a resource should have after a failure.
 fn roleAfter(task: text, onFail: text): int =
-  if onFail == "stop" then stopped else if task == "promote" then unpromoted else started
+  if onFail == "stop" then stopped else if task == taskPromote then unpromoted else started
 
 /// A fail count, and the time of the last failure.
 type FailCountTotal as "Count" = { count: int, last: int }

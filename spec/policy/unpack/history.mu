@@ -4,6 +4,8 @@
 
 use policy/actions/actions: ensureAction, taskKey, monitorKey
 use policy/cib: History, OpHistoryEntry, ResourceEntry
+use policy/ocf: exitNotRunning, showsHealthy, statusDone, statusPending, taskDemote, taskMigrateFrom, taskMonitor,
+  taskPromote, taskStart, taskStop
 use policy/unpack/migrations: markActive
 use policy/unpack/operations: HistoryReplay, isProbe, unpackEntry
 use policy/assign/node-scores: addScore
@@ -84,7 +86,8 @@ fn unpackResourceHistories(inout work: SchedulerState, h: int, histories: list<H
 
 /// Whether a history is a single probe that found the resource stopped, as nearly all are in a large cluster.
 fn isNegativeProbe(entries: list<OpHistoryEntry>): bool =
-  size(entries) == 1 and forall o in entries: isProbe(o) and o.status == 0 and o.code == 7 and not o.isLastFailure
+  size(entries) == 1
+    and forall o in entries: isProbe(o) and o.status == statusDone and o.code == exitNotRunning and not o.isLastFailure
 
 /// Whether a negative probe would change nothing about a resource except to mark it as probed.
 fn allowsFastPath(resource: Resource, history: History): bool =
@@ -273,7 +276,11 @@ fn recordActiveMonitors(inout work: SchedulerState, r: int, h: int, entries: lis
   let since = lastStartIndex(entries)
   for i in indices(entries) {
     let o = entries[i]
-    if i >= since and o.interval > 0 and o.status != -1 and o.task == "monitor" and not isCancelled(entries, o) {
+    if i >= since
+      and o.interval > 0
+      and o.status != statusPending
+      and o.task == taskMonitor
+      and not isCancelled(entries, o) {
       work := ensureAction(work, r, monitorKey(o.interval), Some(h), true).work
     }
   }
@@ -292,13 +299,13 @@ fn lastStartIndex(entries: list<OpHistoryEntry>): int {
   var change = -1
   for i in indices(entries) {
     let o = entries[i]
-    if o.task == "stop" and o.status == 0 {
+    if o.task == taskStop and o.status == statusDone {
       stop := i
-    } else if o.task == "start" or o.task == "migrate_from" {
+    } else if o.task == taskStart or o.task == taskMigrateFrom {
       start := i
-    } else if monitor <= stop and o.task == "monitor" {
-      if o.code == 0 or o.code == 8 { monitor := i }
-    } else if o.task == "promote" or o.task == "demote" {
+    } else if monitor <= stop and o.task == taskMonitor {
+      if showsHealthy(o.code) { monitor := i }
+    } else if o.task == taskPromote or o.task == taskDemote {
       change := i
     }
   }

@@ -2,6 +2,8 @@
 /// ("Migrating Resources" in Pacemaker Explained). `markActive` also applies the meta-attribute multiple-active.
 
 use policy/cib: OpHistoryEntry
+use policy/ocf: exitNotRunning, exitOk, statusDone, statusPending, taskMigrateFrom, taskMigrateTo, taskMonitor,
+  taskStart, taskStop
 use policy/unpack/failures: historyOn
 use policy/assign/node-scores: banEverywhere, addScore
 use policy/scores: infinity
@@ -23,13 +25,13 @@ fn isNewer(a: OpHistoryEntry, b: OpHistoryEntry, sameNode: bool): bool {
 fn movedAfter(work: SchedulerState, r: int, h: int, than: OpHistoryEntry, from: int): bool =
   exists o in historyOn(work, r, h):
     o != than
-      and (o.task == "start" or o.task == "stop" or o.task == "migrate_to" or o.task == "migrate_from")
+      and (o.task == taskStart or o.task == taskStop or o.task == taskMigrateTo or o.task == taskMigrateFrom)
       and isNewer(o, than, h == from)
 
 /// Whether a monitor on `h` found the resource stopped after the operation `than` of node `from`.
 fn stoppedAfter(work: SchedulerState, r: int, h: int, than: OpHistoryEntry, from: int): bool =
   exists o in historyOn(work, r, h):
-    o.task == "monitor" and o.code == 7 and o.status == 0 and isNewer(o, than, h == from)
+    o.task == taskMonitor and o.code == exitNotRunning and o.status == statusDone and isNewer(o, than, h == from)
 
 /// Interprets a successful migrate_to on `h`, unless newer operations supersede it. If migrate_from succeeded, the migration is
 /// dangling: the source must still be stopped. If it is pending or absent, the migration is partial. If it failed, the resource
@@ -38,7 +40,7 @@ fn unpackMigration(inout work: SchedulerState, r: int, h: int, o: OpHistoryEntry
   let target = nodeNamed(work, o.target)
   if target == None { return }
   let t = target ?? 0
-  let arrival = first([a for a in historyOn(work, r, t) where a.task == "migrate_from" and a.source == o.source])
+  let arrival = first([a for a in historyOn(work, r, t) where a.task == taskMigrateFrom and a.source == o.source])
   let newerOnSource = movedAfter(work, r, h, o, h)
   if arrival != None and newerOnSource { return }
   let than = arrival ?? o
@@ -46,7 +48,7 @@ fn unpackMigration(inout work: SchedulerState, r: int, h: int, o: OpHistoryEntry
   let newerOnTarget = movedAfter(work, r, t, than, at) or stoppedAfter(work, r, t, than, at)
   if newerOnSource and newerOnTarget { return }
   match arrival {
-    Some(a) where a.status == 0 and a.code == 0 => {
+    Some(a) where a.status == statusDone and a.code == exitOk => {
       work.resources[r].role := stopped
       work.resources[r].dangling := append(work.resources[r].dangling, h)
       return
@@ -55,7 +57,7 @@ fn unpackMigration(inout work: SchedulerState, r: int, h: int, o: OpHistoryEntry
   }
   let activeOnTarget = not newerOnTarget and work.nodes[t].online
   let failed = match arrival {
-    Some(a) => a.status != -1
+    Some(a) => a.status != statusPending
     None => false
   }
   if failed {
@@ -81,7 +83,7 @@ fn markMigrationFailed(inout work: SchedulerState, r: int) {
 /// Interprets a failed migrate_to or migrate_from on `h`. The resource counts as active on the other node too, if that is online
 /// and has history for it, none of it newer.
 fn unpackFailedMigration(inout work: SchedulerState, r: int, h: int, o: OpHistoryEntry) {
-  let onSource = o.task == "migrate_to"
+  let onSource = o.task == taskMigrateTo
   let found = nodeNamed(work, if onSource then o.target else o.source)
   if found == None { return }
   let other = found ?? 0
@@ -91,10 +93,10 @@ fn unpackFailedMigration(inout work: SchedulerState, r: int, h: int, o: OpHistor
     [
       a
       for a in history
-      where a.task == (if onSource then "migrate_from" else "migrate_to")
+      where a.task == (if onSource then taskMigrateFrom else taskMigrateTo)
         and a.source == o.source
-        and a.code == 0
-        and a.status == 0
+        and a.code == exitOk
+        and a.status == statusDone
     ]
   )
   let than = matching ?? o

@@ -3,6 +3,11 @@
 
 use policy/actions/actions: ensureAction, taskKey
 use policy/cib: OpHistoryEntry
+use policy/ocf: effectiveExitCode, exitFailedPromoted, exitInvalidParameter, exitNoPermission, exitNotConfigured,
+  exitNotInstalled, exitNotRunning, exitOk, exitPromoted, exitUnimplemented, exitUnknown, statusCancelled, statusDone,
+  statusError, statusFatalError, statusHardError, statusNoFenceDevice, statusNoSecrets, statusNotConnected,
+  statusNotInstalled, statusNotSupported, statusPending, taskAsyncmon, taskDemote, taskMigrateFrom, taskMigrateTo,
+  taskMonitor, taskPromote, taskStart, taskStop
 use policy/unpack/failures: failCountOn, onFailOf, roleAfter, severity, failureTimeoutOf, unexpiredFailCount
 use policy/unpack/migrations: nodeNamed, unpackFailedMigration, unpackMigration
 use policy/assign/node-scores: banEverywhere, addScore
@@ -20,38 +25,20 @@ type HistoryReplay as "Reading" = {
   failure: OpHistoryEntry?
 }
 
-/// Execution statuses (op-status). The code also uses 1 (cancelled), 3 (not supported), 4 (error), 10 (no fence device) and 11
-/// (no secrets).
-const pending: int = -1
-const statusDone: int = 0
-const statusHardError: int = 5
-const statusFatalError: int = 6
-const statusNotInstalled: int = 7
-const statusNotConnected: int = 8
-
-/// OCF exit codes. The code also uses 2 (invalid parameter), 3 (unimplemented), 4 (insufficient privileges) and 6 (not
-/// configured).
-const ok: int = 0
-const notInstalled: int = 5
-const notRunning: int = 7
-const runsPromoted: int = 8
-const failedPromoted: int = 9
-
-fn isProbe(o: OpHistoryEntry): bool = o.task == "monitor" and o.interval == 0
+fn isProbe(o: OpHistoryEntry): bool = o.task == taskMonitor and o.interval == 0
 
 /// Whether an entry is a masked probe failure: the agent is not installed or a parameter is invalid, so the resource counts as
 /// stopped. Failures in bundles are never masked.
 fn isMaskedProbeFailure(given: HistoryReplay, o: OpHistoryEntry): bool =
   given.work.resources[given.r].bundle == None
     and isProbe(o)
-    and (o.code == notInstalled or o.code == 2 or o.status == statusNotInstalled)
-
-/// Maps the degraded exit codes, 190 and 191, to the corresponding successes.
-fn effectiveExitCode(code: int): int = if code == 190 then ok else if code == 191 then runsPromoted else code
+    and (o.code == exitNotInstalled or o.code == exitInvalidParameter or o.status == statusNotInstalled)
 
 /// Applies one history entry. Cancelled operations are skipped, and so are most expired failures.
 fn unpackEntry(given: HistoryReplay, o: OpHistoryEntry): HistoryReplay {
-  if o.status < pending or o.status == 1 or not affectsState(o.task) { return given }
+  if o.status < statusPending or o.status == statusCancelled or not affectsState(o.task) {
+    return given
+  }
   let expiry = expiryOf(given, o)
   let expired = expiry.expired and not (isProbe(o) and isSuccess(effectiveExitCode(o.code)))
   let remapped = remapStatus(if expiry.clears then scheduleClearFailCount(given) else given, o, expired)
@@ -65,25 +52,24 @@ fn unpackEntry(given: HistoryReplay, o: OpHistoryEntry): HistoryReplay {
     return remapped.replay
   }
   if isMaskedProbeFailure(given, o) { return applyMaskedProbe(remapped.replay, o) }
-  return match remapped.status {
-    -1 => applyPending(remapped.replay, o)
-    0 => applySuccess(remapped.replay, o, remapped.code)
-    _ => applyFailure(remapped.replay, o, remapped.status, remapped.code)
-  }
+  return
+    if remapped.status == statusPending then applyPending(remapped.replay, o)
+    else if remapped.status == statusDone then applySuccess(remapped.replay, o, remapped.code)
+    else applyFailure(remapped.replay, o, remapped.status, remapped.code)
 }
 
 /// Whether a task can affect the state of a resource.
 fn affectsState(task: text): bool =
-  task == "monitor"
-    or task == "start"
-    or task == "stop"
-    or task == "promote"
-    or task == "demote"
-    or task == "migrate_to"
-    or task == "migrate_from"
-    or task == "asyncmon"
+  task == taskMonitor
+    or task == taskStart
+    or task == taskStop
+    or task == taskPromote
+    or task == taskDemote
+    or task == taskMigrateTo
+    or task == taskMigrateFrom
+    or task == taskAsyncmon
 
-fn isSuccess(code: int): bool = code == ok or code == notRunning or code == runsPromoted
+fn isSuccess(code: int): bool = code == exitOk or code == exitNotRunning or code == exitPromoted
 
 /// `expired`: the entry has expired. `clears`: the resource's fail count on the node is to be cleared.
 type Expiry as "Age" = { expired as "over": bool, clears: bool }
@@ -115,7 +101,10 @@ fn expiryOf(given: HistoryReplay, o: OpHistoryEntry): Expiry {
 
 /// Whether the last failure is a start or monitor whose parameters have since changed.
 fn parametersChangedSinceFailure(given: HistoryReplay, o: OpHistoryEntry): bool =
-  o.isLastFailure and (o.task == "start" or o.task == "monitor") and o.parameters != Same and o.parameters != Unrecorded
+  o.isLastFailure
+    and (o.task == taskStart or o.task == taskMonitor)
+    and o.parameters != Same
+    and o.parameters != Unrecorded
 
 fn scheduleClearFailCount(given: HistoryReplay): HistoryReplay =
   given with { work: ensureAction(given.work, given.r, taskKey(ClearFailures), Some(given.h), false).work }
@@ -139,40 +128,44 @@ type RemappedResult as "Meaning" = { replay as "reading": HistoryReplay, status:
 /// Remaps the status of an entry by its exit code, to success or a soft, hard or fatal error. Some codes also set the role.
 fn remapStatus(given: HistoryReplay, o: OpHistoryEntry, expired: bool): RemappedResult {
   if isMaskedProbeFailure(given, o) {
-    return RemappedResult(replay: given, status: statusDone, code: notRunning)
+    return RemappedResult(replay: given, status: statusDone, code: exitNotRunning)
   }
   let code = effectiveExitCode(o.code)
-  if o.status == 10 or o.status == 11 {
+  if o.status == statusNoFenceDevice or o.status == statusNoSecrets {
     return RemappedResult(replay: given, status: statusHardError, code: code)
   }
-  if o.status != statusDone and o.status != 4 {
+  if o.status != statusDone and o.status != statusError {
     return RemappedResult(replay: given, status: o.status, code: code)
   }
-  let usual = if o.expected >= 0 and code == o.expected then statusDone else 4
+  let usual = if o.expected > exitUnknown and code == o.expected then statusDone else statusError
   let managed = given.work.resources[given.r].managed
-  if code == ok {
+  if code == exitOk {
     return RemappedResult(replay: given, status: if isProbe(o) then statusDone else usual, code: code)
   }
-  if code == notRunning and (isProbe(o) or o.expected == code or not managed) {
+  if code == exitNotRunning and (isProbe(o) or o.expected == code or not managed) {
     return RemappedResult(replay: markStopped(given), status: statusDone, code: code)
   }
-  if code == runsPromoted {
+  if code == exitPromoted {
     let seen = if expired and code != o.expected then given else setRole(given, promoted)
     return RemappedResult(replay: seen, status: if isProbe(o) then statusDone else usual, code: code)
   }
-  if code == failedPromoted {
-    return RemappedResult(replay: if expired then given else setRole(given, promoted), status: 4, code: code)
+  if code == exitFailedPromoted {
+    return RemappedResult(replay: if expired then given else setRole(given, promoted), status: statusError, code: code)
   }
-  if code == 6 { return RemappedResult(replay: given, status: statusFatalError, code: code) }
-  if code == 3 and o.interval > 0 { return RemappedResult(replay: given, status: 3, code: code) }
-  if code == 2 or code == 3 or code == 4 or code == notInstalled {
+  if code == exitNotConfigured {
+    return RemappedResult(replay: given, status: statusFatalError, code: code)
+  }
+  if code == exitUnimplemented and o.interval > 0 {
+    return RemappedResult(replay: given, status: statusNotSupported, code: code)
+  }
+  if code == exitInvalidParameter or code == exitUnimplemented or code == exitNoPermission or code == exitNotInstalled {
     return RemappedResult(
       replay: if expired then given else blockIfUnfenceable(given, o),
       status: statusHardError,
       code: code
     )
   }
-  return RemappedResult(replay: given, status: 4, code: code)
+  return RemappedResult(replay: given, status: statusError, code: code)
 }
 
 /// Records that the resource is cleanly stopped, which cancels any outstanding recovery.
@@ -185,7 +178,7 @@ fn markStopped(given: HistoryReplay): HistoryReplay {
 
 /// Blocks a resource whose stop failed with a hard error, if its node cannot be fenced.
 fn blockIfUnfenceable(given: HistoryReplay, o: OpHistoryEntry): HistoryReplay {
-  if o.task != "stop" or mayFence(given.work, given.h) { return given }
+  if o.task != taskStop or mayFence(given.work, given.h) { return given }
   var work = given.work
   work.resources[given.r].managed := false
   work.resources[given.r].blocked := true
@@ -208,14 +201,14 @@ fn applyPending(given: HistoryReplay, o: OpHistoryEntry): HistoryReplay {
   }
   if newer { return given }
   var replay = given
-  if o.task == "start" {
+  if o.task == taskStart {
     replay := setRunningRole(replay)
     replay.work.resources[given.r].startPending := true
   }
-  if o.task == "promote" { replay := setRole(replay, promoted) }
+  if o.task == taskPromote { replay := setRole(replay, promoted) }
   match nodeNamed(given.work, o.target) {
     // The source is unclean, so the migration's result will never be known: stop the resource on the target.
-    Some(t) where o.task == "migrate_to" and given.work.nodes[given.h].unclean => replay.work :=
+    Some(t) where o.task == taskMigrateTo and given.work.nodes[given.h].unclean => replay.work :=
       ensureAction(replay.work, given.r, taskKey(Stop), Some(t), false).work
     _ => ignore "the result of the operation will be reported"
   }
@@ -227,21 +220,21 @@ fn applyPending(given: HistoryReplay, o: OpHistoryEntry): HistoryReplay {
 
 /// Applies a successful operation.
 fn applySuccess(given: HistoryReplay, o: OpHistoryEntry, code: int): HistoryReplay {
-  if code == notInstalled or isMaskedProbeFailure(given, o) { return setRole(given, stopped) }
-  if code == notRunning { return clearRecovery(given) }
+  if code == exitNotInstalled or isMaskedProbeFailure(given, o) { return setRole(given, stopped) }
+  if code == exitNotRunning { return clearRecovery(given) }
   let role = given.work.resources[given.r].role
   return match o.task {
-    "monitor" => match given.failure {
+    t where t == taskMonitor => match given.failure {
       Some(f) where f.task == o.task and f.interval == o.interval =>
         clearRecovery(if role < started then setRunningRole(given) else given)
       _ => if role < started then setRunningRole(given) else given
     }
-    "start" => clearRecovery(setRole(given, started))
-    "stop" => clearRecovery(setRole(given, stopped))
-    "promote" => clearRecovery(setRole(given, promoted))
-    "demote" =>
+    t where t == taskStart => clearRecovery(setRole(given, started))
+    t where t == taskStop => clearRecovery(setRole(given, stopped))
+    t where t == taskPromote => clearRecovery(setRole(given, promoted))
+    t where t == taskDemote =>
       if given.onFail == "demote" then clearRecovery(setRole(given, unpromoted)) else setRole(given, unpromoted)
-    "migrate_from" => clearRecovery(setRole(given, started))
+    t where t == taskMigrateFrom => clearRecovery(setRole(given, started))
     _ => given with { work: unpackMigration(given.work, given.r, given.h, o) }
   }
 }
@@ -270,10 +263,12 @@ fn failConnection(given: HistoryReplay): HistoryReplay {
 /// Applies a failed operation. With on-fail=ignore it counts as a success. A hard error bans the resource from the node, and a
 /// fatal error bans it from all nodes.
 fn applyFailure(given: HistoryReplay, o: OpHistoryEntry, status: int, code: int): HistoryReplay {
-  if status == statusNotConnected { return applyFailure(failConnection(given), o, 4, code) }
+  if status == statusNotConnected {
+    return applyFailure(failConnection(given), o, statusError, code)
+  }
   let onFail = onFailOf(given.work, given.r, o.task, o.interval)
   // A failed stop inside a container counts as done, because the container is restarted.
-  let stopsWithContainer = onFail == "container" and o.task == "stop"
+  let stopsWithContainer = onFail == "container" and o.task == taskStop
   if (onFail == "ignore" or stopsWithContainer) and status != statusNotInstalled {
     var replay = applySuccess(given, o, o.expected)
     replay.work.resources[given.r].ignoresFailures := true
@@ -303,20 +298,20 @@ fn recordFailure(given: HistoryReplay, o: OpHistoryEntry, code: int, onFail: tex
   }
   let r = given.r
   match o.task {
-    "stop" => addScore(replay.work, r, Some(given.h), -infinity, "a stop failed there")
-    "migrate_to" => unpackFailedMigration(replay.work, r, given.h, o)
-    "migrate_from" => unpackFailedMigration(replay.work, r, given.h, o)
-    "promote" => replay := setRole(replay, promoted)
-    "demote" => {
+    t where t == taskStop => addScore(replay.work, r, Some(given.h), -infinity, "a stop failed there")
+    t where t == taskMigrateTo => unpackFailedMigration(replay.work, r, given.h, o)
+    t where t == taskMigrateFrom => unpackFailedMigration(replay.work, r, given.h, o)
+    t where t == taskPromote => replay := setRole(replay, promoted)
+    t where t == taskDemote => {
       replay := setRole(
         replay,
-        if onFail == "block" then promoted else if code == notRunning then stopped else unpromoted
+        if onFail == "block" then promoted else if code == exitNotRunning then stopped else unpromoted
       )
       if onFail == "block" { replay.work.resources[r].nextRole := stopped }
     }
     _ => ignore "the task implies no particular role"
   }
-  if isProbe(o) and code == notInstalled {
+  if isProbe(o) and code == exitNotInstalled {
     replay := setRole(replay, stopped)
   } else if replay.work.resources[r].role < started {
     replay := setRunningRole(replay)

@@ -1,6 +1,7 @@
 import type { Outcome } from '../../../gen/policy/cib.ts'
+import { statusPending } from '../../../gen/policy/ocf.ts'
 import { promoted, type Resource, started, stopped, topOf, unpromoted, type Work_ } from '../../../gen/policy/state.ts'
-import { expiryOf, isMaskedProbeFailure, pending, type Reading_ } from '../../../gen/policy/unpack/operations.ts'
+import { expiryOf, isMaskedProbeFailure, type Reading_ } from '../../../gen/policy/unpack/operations.ts'
 import { exitText } from '../exit-codes.ts'
 import { elementOf } from '../graph/configuration.ts'
 import { grouped, hostAt, hostName, resourceAt, roleName } from '../lookup.ts'
@@ -87,7 +88,7 @@ function stateOf(work: Work_, id: number, task: string | undefined): string {
 
 export function pendingTask(display: Display, { name, pendingAt }: Resource): string | undefined {
   if (!display.pending || pendingAt === null) return undefined
-  return display.unusual.get(name)?.find(({ host, outcome }) => host === pendingAt && outcome.status === pending)
+  return display.unusual.get(name)?.find(({ host, outcome }) => host === pendingAt && outcome.status === statusPending)
     ?.outcome.task
 }
 

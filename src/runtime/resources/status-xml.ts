@@ -3,7 +3,7 @@ import { type Cluster, withTransientAttributes } from '../../../gen/cluster/mess
 import { withoutOldRoutes } from '../../../gen/cluster/migration.ts'
 import { isActionEntry, showsFailure } from '../../../gen/cluster/outcomes.ts'
 import type { History, NodeEntry, Outcome } from '../../../gen/policy/cib.ts'
-import { pending } from '../../../gen/policy/unpack/operations.ts'
+import { statusPending } from '../../../gen/policy/ocf.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import type { Node, NodeState } from '../../core/stack.ts'
 import { mapOf } from '../../core/value.ts'
@@ -126,7 +126,7 @@ const [unknownStatus, cancelled] = [-2, 1]
 function asPacemakerRecords({ outcomes: { items }, changedSinceStart }: History): readonly Outcome[] {
   // During a probe after a cleanup, the last known state is the better guess.
   const current =
-    items.findLast(one => isActionEntry(one) && !(one.status === pending && one.task === 'monitor')) ??
+    items.findLast(one => isActionEntry(one) && !(one.status === statusPending && one.task === 'monitor')) ??
     items.findLast(isActionEntry)
   const isLastFailure = ({ task, interval }: Outcome): boolean =>
     items.some(one => one.latest && one.task === task && one.interval === interval)
@@ -147,7 +147,7 @@ function historyOf(history: History, { name: node, failures }: NodeEntry, digest
   const entries = asPacemakerRecords(history)
   const operations = entries.map((outcome, at) => {
     const { task, interval, status, expected, latest } = outcome
-    const code = status === pending ? unknown : outcome.code
+    const code = status === statusPending ? unknown : outcome.code
     const before = entries[at - 1]
     // A failed action has two entries. Pacemaker recognises them as one action by their equal call ids.
     const call =
@@ -169,7 +169,7 @@ function historyOf(history: History, { name: node, failures }: NodeEntry, digest
         ? failures.items.find(one => instanceOf(one) === id && one.task === task && one.interval === interval)?.reason
         : undefined,
       on_node: node,
-      'call-id': status === pending ? -1 : call,
+      'call-id': status === statusPending ? -1 : call,
       'rc-code': code,
       'op-status': status,
       interval,

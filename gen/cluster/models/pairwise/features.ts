@@ -15,7 +15,8 @@ import {
   withQuorumPolicy,
 } from '../../../cluster/models/cibs.ts'
 import type { Constraint, Operation, Promotion, ResourceEntry, Ticket } from '../../../policy/cib.ts'
-import { promoted, unpromoted } from '../../../policy/state.ts'
+import { taskMonitor } from '../../../policy/ocf.ts'
+import { promoted, unknown_, unpromoted } from '../../../policy/state.ts'
 import type { Block, Value } from '../../../policy/values.ts'
 
 /** Builds a CIB for two nodes from a choice of features, and the commands that exercise them. */
@@ -30,7 +31,7 @@ const { int, itemAt, replaceAt } = partialOps(file)
  * With `opposite role`, only the promoted role needs the ticket, and `Relocate` moves `replica` before the grant.
  * - `change`: none, or a parameter that needs a `restart` or a `reload`.
  * - `failing`: the operation of `web` that fails its first two times, on node 1 or `everywhere`, with `onFail`.
- * - `slowNode`: the node whose agents end last. (spec/cluster/models/pairwise/features.mu:16)
+ * - `slowNode`: the node whose agents end last. (spec/cluster/models/pairwise/features.mu:17)
  */
 export type Features = Rec & {
   readonly promotion: string
@@ -50,7 +51,7 @@ export type Features = Rec & {
 
 /**
  * `Relocate` is one edit that prefers node 2, and changes the parameter. `Perish`: `web` dies. `PassTime`: all failures so far expire.
- * (spec/cluster/models/pairwise/features.mu:33)
+ * (spec/cluster/models/pairwise/features.mu:34)
  */
 export type Errand = 'Refresh' | 'GrantTicket' | 'Perish' | 'PassTime' | 'Relocate' | 'RevokeTicket'
 
@@ -95,7 +96,7 @@ const Ticket$ = maker<Ticket>('ticket', 'resource', 'role', 'loss')
 const Needs$ = maker<Constraint>('kind', '_1')
 const Unowned$ = maker<Constraint>('kind', '_1')
 
-/** spec/cluster/models/pairwise/features.mu:35 */
+/** spec/cluster/models/pairwise/features.mu:36 */
 export function errandsFor(f: Features): List<Errand> {
   if (f.ticket === 'opposite role') {
     return List.of<Errand>('Relocate', 'GrantTicket', 'RevokeTicket')
@@ -106,81 +107,81 @@ export function errandsFor(f: Features): List<Errand> {
       e => e === 'Refresh'
         ? f.failing === 'probe'
         : e === 'Perish'
-            ? f.failing === 'monitor'
+            ? f.failing === taskMonitor
             : e === 'PassTime' ? f.failureTimeout : e === 'Relocate' ? true : f.ticket !== 'none'
     ),
   )
 }
 
-/** spec/cluster/models/pairwise/features.mu:51 */
+/** spec/cluster/models/pairwise/features.mu:52 */
 export function isCloned(f: Features): boolean {
   return f.promotion !== 'none' || f.notification
 }
 
-/** spec/cluster/models/pairwise/features.mu:52 */
+/** spec/cluster/models/pairwise/features.mu:53 */
 export function hasReplica(f: Features): boolean {
   return among<string>(f.ticket, 'opposite', 'opposite role')
 }
 
-/** The role that depends on the ticket. (spec/cluster/models/pairwise/features.mu:54) */
+/** The role that depends on the ticket. (spec/cluster/models/pairwise/features.mu:55) */
 export function ticketRole(f: Features): number {
-  return f.promotion !== 'none' && among<string>(f.ticket, 'demote', 'fence', 'opposite role') ? promoted : 0
+  return f.promotion !== 'none' && among<string>(f.ticket, 'demote', 'fence', 'opposite role') ? promoted : unknown_
 }
 
-/** An instance can migrate only if its clone leaves a node free. (spec/cluster/models/pairwise/features.mu:57) */
+/** An instance can migrate only if its clone leaves a node free. (spec/cluster/models/pairwise/features.mu:58) */
 export function instancesOf(f: Features): number {
   return isCloned(f) && !f.migration ? 2 : 1
 }
 
-/** spec/cluster/models/pairwise/features.mu:59 */
+/** spec/cluster/models/pairwise/features.mu:60 */
 export function numeric(n: number): Value {
   return alter(value('', null, n), { score: n, number: n })
 }
 
-/** spec/cluster/models/pairwise/features.mu:61 */
+/** spec/cluster/models/pairwise/features.mu:62 */
 export function operationsOf(f: Features): List<Operation> {
   const values = f.onFail === 'default'
     ? emptyMap<string, Value>()
     : mapOf<string, Value>([['on-fail', value(f.onFail, null, null)]])
   const one = Operation$({
-    name: f.failing === 'probe' ? 'monitor' : f.failing,
+    name: f.failing === 'probe' ? taskMonitor : f.failing,
     interval: 0,
-    role: 0,
+    role: unknown_,
     values,
     blocks: List.of<Block>(),
   })
-  if (f.failing !== 'monitor') {
+  if (f.failing !== taskMonitor) {
     return size(values) === 0 ? List.of<Operation>() : List.of<Operation>(one)
   }
   return new List<Operation>(
-    (f.promotion === 'none' ? List.of<number>(0) : List.of<number>(unpromoted, promoted)).items.map(
-      role => alter(one, { interval: int(1000 * int(1 + role, '72:35'), '72:26'), role })
+    (f.promotion === 'none' ? List.of<number>(unknown_) : List.of<number>(unpromoted, promoted)).items.map(
+      role => alter(one, { interval: int(1000 * int(1 + role, '73:35'), '73:26'), role })
     ),
   )
 }
 
-/** Puts resources into a new group or clone, which comes first. (spec/cluster/models/pairwise/features.mu:78) */
+/** Puts resources into a new group or clone, which comes first. (spec/cluster/models/pairwise/features.mu:79) */
 export function wrapped(inner: List<ResourceEntry>, parent: ResourceEntry): List<ResourceEntry> {
   return concat(
     List.of<ResourceEntry>(
       alter(parent, {
         members: new List<number>(
-          indices(inner).items.filter(e => itemAt(inner, e, '79:64').parent === null).map(e => int(e + 1, '79:28')),
+          indices(inner).items.filter(e => itemAt(inner, e, '80:64').parent === null).map(e => int(e + 1, '80:28')),
         ),
       }),
     ),
     new List<ResourceEntry>(
       inner.items.map(
         r => alter(r, {
-          parent: int((r.parent ?? -1) + 1, '80:30'),
-          members: new List<number>(r.members.items.map(m => int(m + 1, '80:63'))),
+          parent: int((r.parent ?? -1) + 1, '81:30'),
+          members: new List<number>(r.members.items.map(m => int(m + 1, '81:63'))),
         })
       ),
     ),
   )
 }
 
-/** spec/cluster/models/pairwise/features.mu:82 */
+/** spec/cluster/models/pairwise/features.mu:83 */
 export function resourcesWith(f: Features, plain: ResourceEntry): List<ResourceEntry> {
   const meta = concat(
     set(mapOf<string, Value>([['allow-migrate', booleanValue(f.migration)]])),
@@ -205,15 +206,15 @@ export function resourcesWith(f: Features, plain: ResourceEntry): List<ResourceE
     : all
 }
 
-/** The cluster before and after `Relocate`. (spec/cluster/models/pairwise/features.mu:105) */
+/** The cluster before and after `Relocate`. (spec/cluster/models/pairwise/features.mu:106) */
 export function clusterWith(f: Features, relocated: boolean): Cluster {
   const best: number = relocated ? 1 : 0
   let cluster: Cluster = withQuorumPolicy(sized(2), f.quorumPolicy)
   cluster = alter(cluster, {
-    cib: alter(cluster.cib, { resources: resourcesWith(f, itemAt(cluster.cib.resources, 0, '108:45')) }),
+    cib: alter(cluster.cib, { resources: resourcesWith(f, itemAt(cluster.cib.resources, 0, '109:45')) }),
   })
-  cluster = preferring(cluster, 0, itemAt(cluster.cib.nodes, best, '109:26').name)
-  const it = itemAt(cluster.cib.constraints, 0, '110:6')
+  cluster = preferring(cluster, 0, itemAt(cluster.cib.nodes, best, '110:26').name)
+  const it = itemAt(cluster.cib.constraints, 0, '111:6')
   matched: {
     if (it.kind === 'Places') {
       const { _1: l } = it
@@ -240,14 +241,14 @@ export function clusterWith(f: Features, relocated: boolean): Cluster {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '116:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '117:5'), {
             promotions: new List<Promotion>(
               List.of<string>('web', 'address').items.map(
                 name2 => Promotion$({ name: name2, number: null, score: h === best ? 500 : 5 })
               ),
             ),
           }),
-          '116:5',
+          '117:5',
         ),
       }),
     })
@@ -268,13 +269,16 @@ export function clusterWith(f: Features, relocated: boolean): Cluster {
       cib: alter(cluster.cib, {
         constraints: append(
           cluster.cib.constraints,
-          Unowned$({ kind: 'Unowned', _1: alter(ticket, { resource: size(cluster.cib.resources) - 1, role: 0 }) }),
+          Unowned$({
+            kind: 'Unowned',
+            _1: alter(ticket, { resource: size(cluster.cib.resources) - 1, role: unknown_ }),
+          }),
         ),
       }),
     })
   }
   if (f.ticket === 'opposite role') {
-    cluster = preferring(cluster, size(cluster.cib.resources) - 1, itemAt(cluster.cib.nodes, best, '137:58').name)
+    cluster = preferring(cluster, size(cluster.cib.resources) - 1, itemAt(cluster.cib.nodes, best, '138:58').name)
   }
   if (f.unfencing) {
     cluster = requiringUnfencing(cluster)

@@ -27,6 +27,7 @@ import {
   DisturbedShape,
 } from '../../../cluster/models/pairwise/world.ts'
 import { isProbe } from '../../../cluster/outcomes.ts'
+import { taskDemote, taskMigrateTo, taskNotify, taskPromote, taskStart, taskStop } from '../../../policy/ocf.ts'
 
 /**
  * What every generated model is checked for: the guarantees of `cluster/properties`, and that the cluster comes to rest, but not too
@@ -89,14 +90,14 @@ function react(name: string): Reaction<RestraintWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/properties.mu:29 */
+/** spec/cluster/models/pairwise/properties.mu:30 */
 function onDisturbed(x: RestraintWork, node: NodeId): void {
   const { state } = x
   noteEvent(x)
   state.attempts = x.wrote(3, emptyMap<NodeId, number>())
 }
 
-/** spec/cluster/models/pairwise/properties.mu:33 */
+/** spec/cluster/models/pairwise/properties.mu:34 */
 function onAnnounce(x: RestraintWork, { word: msg }: Announce, node: NodeId): void {
   const { state } = x
   // the message is no event
@@ -108,25 +109,25 @@ function onAnnounce(x: RestraintWork, { word: msg }: Announce, node: NodeId): vo
   state.attempts = x.wrote(5, emptyMap<NodeId, number>())
 }
 
-/** spec/cluster/models/pairwise/properties.mu:38 */
+/** spec/cluster/models/pairwise/properties.mu:39 */
 function onAgentFailed(x: RestraintWork, { machine, job }: AgentFailed, node: NodeId): void {
   const { state } = x
   noteEvent(x)
-  if (x.asked(6, job.task === 'promote')) {
-    state.attempts = x.wrote(7, put(state.attempts, machine, int((get(state.attempts, machine) ?? 0) + 1, '40:53')))
+  if (x.asked(6, job.task === taskPromote)) {
+    state.attempts = x.wrote(7, put(state.attempts, machine, int((get(state.attempts, machine) ?? 0) + 1, '41:55')))
   }
 }
 
-/** spec/cluster/models/pairwise/properties.mu:48 */
+/** spec/cluster/models/pairwise/properties.mu:49 */
 function onAgentBegan(x: RestraintWork, { machine, job, healthy }: AgentBegan, node: NodeId): void {
   const { state } = x
-  state.notifications = x.wrote(8, job.task === 'notify' ? int(state.notifications + 1, '49:51') : 0)
+  state.notifications = x.wrote(8, job.task === taskNotify ? int(state.notifications + 1, '50:53') : 0)
   x.assert(9, 'makesProgress', state.notifications <= 24)
-  x.assert(10, 'staysLive', job.task !== 'start' || !has(state.stops ?? emptySet<string>(), job.name))
+  x.assert(10, 'staysLive', job.task !== taskStart || !has(state.stops ?? emptySet<string>(), job.name))
   const names = state.stops
   matched: {
     if (names !== null) {
-      if (x.asked(11, job.task === 'stop')) {
+      if (x.asked(11, job.task === taskStop)) {
         state.stops = x.wrote(12, union(names, setOf<string>([job.name])))
         break matched
       }
@@ -136,25 +137,25 @@ function onAgentBegan(x: RestraintWork, { machine, job, healthy }: AgentBegan, n
     }
   }
   if (!x.asked(13, job.name === 'web')) return x.refuse(13) // it is another resource
-  if (x.asked(14, job.task === 'migrate_to')) {
+  if (x.asked(14, job.task === taskMigrateTo)) {
     state.stops = x.wrote(15, emptySet<string>())
   }
   if (x.asked(16, isProbe(job))) {
     noteEvent(x)
   }
-  if (x.asked(17, among<string>(job.task, 'start', 'promote'))) {
+  if (x.asked(17, among<string>(job.task, taskStart, taskPromote))) {
     const key = job.task
     state.activated = x.wrote(
       18,
       put(state.activated, key, union(get(state.activated, job.task) ?? emptySet<NodeId>(), setOf<NodeId>([machine]))),
     )
   }
-  const undone = get(mapOf<string, string>([['stop', 'start'], ['demote', 'promote']]), job.task) ?? ''
+  const undone = get(mapOf<string, string>([[taskStop, taskStart], [taskDemote, taskPromote]]), job.task) ?? ''
   x.assert(19, 'comesToRest', !healthy || !has(get(state.activated, undone) ?? emptySet<NodeId>(), machine))
-  x.assert(20, 'backsOff', job.task !== 'promote' || (get(state.attempts, machine) ?? 0) < 2)
+  x.assert(20, 'backsOff', job.task !== taskPromote || (get(state.attempts, machine) ?? 0) < 2)
 }
 
-/** spec/cluster/models/pairwise/properties.mu:42 */
+/** spec/cluster/models/pairwise/properties.mu:43 */
 function noteEvent(x: RestraintWork): void {
   const { state } = x
   state.notifications = x.wrote(0, 0)
@@ -169,27 +170,27 @@ const settings: Settings<RestraintConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 43, column: 5, text: 'notifications := 0', field: 'notifications' },
-  /* 1 */ { kind: 'assign', file, line: 44, column: 5, text: 'activated := {}', field: 'activated' },
-  /* 2 */ { kind: 'assign', file, line: 45, column: 5, text: 'stops := None', field: 'stops' },
-  /* 3 */ { kind: 'assign', file, line: 31, column: 5, text: 'attempts := {}', field: 'attempts' },
-  /* 4 */ { kind: 'when', file, line: 34, column: 10, text: 'msg == PauseOver or msg is ClockTick(_) or msg is StateReport(_, _)', reason: 'the message is no event' },
-  /* 5 */ { kind: 'assign', file, line: 36, column: 5, text: 'attempts := {}', field: 'attempts' },
-  /* 6 */ { kind: 'if', file, line: 40, column: 8, text: 'job.task == "promote"' },
-  /* 7 */ { kind: 'assign', file, line: 40, column: 32, text: 'attempts[machine] := (get(attempts, machine) ?? 0) + 1', field: 'attempts' },
-  /* 8 */ { kind: 'assign', file, line: 49, column: 5, text: 'notifications := if job.task == "notify" then notifications + 1 else 0', field: 'notifications' },
-  /* 9 */ { kind: 'assert', file, line: 50, column: 27, text: 'notifications <= 24' },
-  /* 10 */ { kind: 'assert', file, line: 51, column: 23, text: 'job.task != "start" or job.name not in stops ?? {}' },
-  /* 11 */ { kind: 'where', file, line: 52, column: 33, text: 'job.task == "stop"' },
-  /* 12 */ { kind: 'assign', file, line: 52, column: 54, text: 'stops := Some(names + { job.name })', field: 'stops' },
-  /* 13 */ { kind: 'when', file, line: 53, column: 10, text: 'job.name == "web"', reason: 'it is another resource' },
-  /* 14 */ { kind: 'if', file, line: 54, column: 8, text: 'job.task == "migrate_to"' },
-  /* 15 */ { kind: 'assign', file, line: 54, column: 35, text: 'stops := Some({})', field: 'stops' },
-  /* 16 */ { kind: 'if', file, line: 55, column: 8, text: 'isProbe(job)' },
-  /* 17 */ { kind: 'if', file, line: 56, column: 8, text: 'job.task in { "start", "promote" }' },
-  /* 18 */ { kind: 'assign', file, line: 57, column: 7, text: 'activated[job.task] := (get(activated, job.task) ?? {}) + { machine }', field: 'activated' },
-  /* 19 */ { kind: 'assert', file, line: 60, column: 25, text: 'not healthy or machine not in get(activated, undone) ?? {}' },
-  /* 20 */ { kind: 'assert', file, line: 61, column: 22, text: 'job.task != "promote" or get(attempts, machine) ?? 0 < 2' },
+  /* 0 */ { kind: 'assign', file, line: 44, column: 5, text: 'notifications := 0', field: 'notifications' },
+  /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'activated := {}', field: 'activated' },
+  /* 2 */ { kind: 'assign', file, line: 46, column: 5, text: 'stops := None', field: 'stops' },
+  /* 3 */ { kind: 'assign', file, line: 32, column: 5, text: 'attempts := {}', field: 'attempts' },
+  /* 4 */ { kind: 'when', file, line: 35, column: 10, text: 'msg == PauseOver or msg is ClockTick(_) or msg is StateReport(_, _)', reason: 'the message is no event' },
+  /* 5 */ { kind: 'assign', file, line: 37, column: 5, text: 'attempts := {}', field: 'attempts' },
+  /* 6 */ { kind: 'if', file, line: 41, column: 8, text: 'job.task == taskPromote' },
+  /* 7 */ { kind: 'assign', file, line: 41, column: 34, text: 'attempts[machine] := (get(attempts, machine) ?? 0) + 1', field: 'attempts' },
+  /* 8 */ { kind: 'assign', file, line: 50, column: 5, text: 'notifications := if job.task == taskNotify then notifications + 1 else 0', field: 'notifications' },
+  /* 9 */ { kind: 'assert', file, line: 51, column: 27, text: 'notifications <= 24' },
+  /* 10 */ { kind: 'assert', file, line: 52, column: 23, text: 'job.task != taskStart or job.name not in stops ?? {}' },
+  /* 11 */ { kind: 'where', file, line: 53, column: 33, text: 'job.task == taskStop' },
+  /* 12 */ { kind: 'assign', file, line: 53, column: 56, text: 'stops := Some(names + { job.name })', field: 'stops' },
+  /* 13 */ { kind: 'when', file, line: 54, column: 10, text: 'job.name == "web"', reason: 'it is another resource' },
+  /* 14 */ { kind: 'if', file, line: 55, column: 8, text: 'job.task == taskMigrateTo' },
+  /* 15 */ { kind: 'assign', file, line: 55, column: 36, text: 'stops := Some({})', field: 'stops' },
+  /* 16 */ { kind: 'if', file, line: 56, column: 8, text: 'isProbe(job)' },
+  /* 17 */ { kind: 'if', file, line: 57, column: 8, text: 'job.task in { taskStart, taskPromote }' },
+  /* 18 */ { kind: 'assign', file, line: 58, column: 7, text: 'activated[job.task] := (get(activated, job.task) ?? {}) + { machine }', field: 'activated' },
+  /* 19 */ { kind: 'assert', file, line: 61, column: 25, text: 'not healthy or machine not in get(activated, undone) ?? {}' },
+  /* 20 */ { kind: 'assert', file, line: 62, column: 22, text: 'job.task != taskPromote or get(attempts, machine) ?? 0 < 2' },
 ]
 
 const rules: Rules<RestraintConfig, RestraintState> = {
@@ -208,12 +209,12 @@ const rules: Rules<RestraintConfig, RestraintState> = {
   draft: (before, write) => produce<RestraintState, Open<RestraintState>>(before, write),
 }
 
-/** spec/cluster/models/pairwise/properties.mu:18 */
+/** spec/cluster/models/pairwise/properties.mu:19 */
 export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '1cd99765d9d12b3a0f540535b26a095b3812cfa143044bdb7038ec8f2eb3bcfd',
+  hash: '3523cbbffc5f4d6dfc77ea39f58f8ef05dbb3dba0ea4d15938f7e2c5d718b1af',
   config: settings.fields,
   phases: [],
   state: rules.state,

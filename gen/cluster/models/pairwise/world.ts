@@ -110,6 +110,23 @@ import { labelIn, probe } from '../../../cluster/models/world.ts'
 import { type Ending, type Instance, type Job, JobShape, isProbe } from '../../../cluster/outcomes.ts'
 import { type PoweredOff, PoweredOffShape } from '../../../cluster/properties.ts'
 import type { LocalTime } from '../../../policy/dates.ts'
+import {
+  exitError,
+  exitNotRunning,
+  exitOk,
+  exitPromoted,
+  statusDone,
+  taskDemote,
+  taskExpect,
+  taskMigrateFrom,
+  taskMigrateTo,
+  taskMonitor,
+  taskNotify,
+  taskPromote,
+  taskReloadAgent,
+  taskStart,
+  taskStop,
+} from '../../../policy/ocf.ts'
 import { promoted, started, stopped } from '../../../policy/state.ts'
 import { type Regular, RegularShape } from '../../../totem/types.ts'
 
@@ -127,17 +144,17 @@ const { $oneOf, int, itemAt, max, valueAt } = partialOps(file)
 
 /**
  * An active resource, and the label of the parameters that it runs with.
- * (spec/cluster/models/pairwise/world.mu:29)
+ * (spec/cluster/models/pairwise/world.mu:31)
  */
 export type ActiveCopy = Rec & { readonly role: number; readonly definition: string }
 
-/** spec/cluster/models/pairwise/world.mu:30 */
+/** spec/cluster/models/pairwise/world.mu:32 */
 export type AgentRun = Rec & { readonly node: NodeId; readonly job: Job; readonly definition: string }
 
 /**
  * `Haste`: the next errand does not wait for the transition. `LoneRestart`: both daemons die, and that of node 2 returns first.
  * `TicketAndNodeLoss`: node 1 loses its power, and the site its ticket, as when the ticket daemon ran there.
- * (spec/cluster/models/pairwise/world.mu:34)
+ * (spec/cluster/models/pairwise/world.mu:36)
  */
 export type Mishap =
   | Rec & { readonly kind: 'DaemonDeath'; readonly node: NodeId }
@@ -147,25 +164,25 @@ export type Mishap =
   | Rec & { readonly kind: 'LoneRestart' }
   | Rec & { readonly kind: 'TicketAndNodeLoss' }
 
-/** spec/cluster/models/pairwise/world.mu:37 */
+/** spec/cluster/models/pairwise/world.mu:39 */
 export type DirectorMove =
   | Rec & { readonly kind: 'Continue' }
   | Rec & { readonly kind: 'Strike'; readonly _1: Mishap }
   | Rec & { readonly kind: 'Propose'; readonly node: NodeId; readonly job: Job }
 
-/** spec/cluster/models/pairwise/world.mu:39 */
+/** spec/cluster/models/pairwise/world.mu:41 */
 export type AwaitsBoot = Rec & { readonly kind: 'AwaitsBoot' }
 
-/** spec/cluster/models/pairwise/world.mu:40 */
+/** spec/cluster/models/pairwise/world.mu:42 */
 export type MayBoot = Rec & { readonly kind: 'MayBoot' }
 
-/** spec/cluster/models/pairwise/world.mu:41 */
+/** spec/cluster/models/pairwise/world.mu:43 */
 export type FencingBusy = Rec & { readonly kind: 'FencingBusy'; readonly busy: boolean }
 
-/** spec/cluster/models/pairwise/world.mu:42 */
+/** spec/cluster/models/pairwise/world.mu:44 */
 export type AgentCalled = Rec & { readonly kind: 'AgentCalled'; readonly job: Job; readonly definition: string }
 
-/** spec/cluster/models/pairwise/world.mu:43 */
+/** spec/cluster/models/pairwise/world.mu:45 */
 export type AgentEnded = Rec & {
   readonly kind: 'AgentEnded'
   readonly job: Job
@@ -173,23 +190,23 @@ export type AgentEnded = Rec & {
   readonly active: SortedMap<string, ActiveCopy>
 }
 
-/** spec/cluster/models/pairwise/world.mu:44 */
+/** spec/cluster/models/pairwise/world.mu:46 */
 export type MachineState = Rec & {
   readonly kind: 'MachineState'
   readonly active: SortedMap<string, ActiveCopy>
   readonly now: number
 }
 
-/** spec/cluster/models/pairwise/world.mu:45 */
+/** spec/cluster/models/pairwise/world.mu:47 */
 export type RunErrand = Rec & { readonly kind: 'RunErrand'; readonly errand: Errand }
 
 /**
  * For monitors: an errand, a fault or a repair; the beginning of an agent; and a failure.
- * (spec/cluster/models/pairwise/world.mu:48)
+ * (spec/cluster/models/pairwise/world.mu:50)
  */
 export type Disturbed = Rec & { readonly kind: 'Disturbed' }
 
-/** spec/cluster/models/pairwise/world.mu:49 */
+/** spec/cluster/models/pairwise/world.mu:51 */
 export type AgentBegan = Rec & {
   readonly kind: 'AgentBegan'
   readonly machine: NodeId
@@ -197,7 +214,7 @@ export type AgentBegan = Rec & {
   readonly healthy: boolean
 }
 
-/** spec/cluster/models/pairwise/world.mu:50 */
+/** spec/cluster/models/pairwise/world.mu:52 */
 export type AgentFailed = Rec & { readonly kind: 'AgentFailed'; readonly machine: NodeId; readonly job: Job }
 
 export const ActiveCopyShape: RecordShape = {
@@ -369,12 +386,14 @@ export const allMishaps: SortedSet<Mishap> = setOf<Mishap>(
   ],
 )
 
-/** spec/cluster/models/pairwise/world.mu:52 */
+/** spec/cluster/models/pairwise/world.mu:54 */
 export function monitorCode(active: SortedMap<string, ActiveCopy>, name2: string): number {
-  return !has(active, name2) ? 7 : valueAt(active, name2, '53:40').role === promoted ? 8 : 0
+  return !has(active, name2)
+    ? exitNotRunning
+    : valueAt(active, name2, '55:53').role === promoted ? exitPromoted : exitOk
 }
 
-/** spec/cluster/models/pairwise/world.mu:54 */
+/** spec/cluster/models/pairwise/world.mu:56 */
 export function otherThan(node: NodeId): NodeId {
   return node === 1 ? 2 : 1
 }
@@ -469,18 +488,18 @@ function reactOfDirector(name: string): Reaction<DirectorWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:86 */
+/** spec/cluster/models/pairwise/world.mu:88 */
 function onStart(x: DirectorWork): void {
   x.arm(move, 1000)
 }
 
-/** spec/cluster/models/pairwise/world.mu:87 */
+/** spec/cluster/models/pairwise/world.mu:89 */
 function onMove(x: DirectorWork): void {
   const { state } = x
   x.arm(move, 1000)
   // a daemon has yet to restart
-  if (!x.asked(29, size(union(state.admitted, state.booting)) === 2)) return x.refuse(29)
-  const chosen = $oneOf(moves(x), '90:18')
+  if (!x.asked(33, size(union(state.admitted, state.booting)) === 2)) return x.refuse(33)
+  const chosen = $oneOf(moves(x), '92:18')
   if (chosen.kind === 'Continue') {
     proceed(x)
   } else if (chosen.kind === 'Strike') {
@@ -488,7 +507,7 @@ function onMove(x: DirectorWork): void {
     strike(x, mishap)
   } else {
     const { node, job } = chosen
-    state.proposed = x.wrote(30, true)
+    state.proposed = x.wrote(34, true)
     x.send(
       Ordered$({
         kind: 'Ordered',
@@ -500,45 +519,45 @@ function onMove(x: DirectorWork): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:174 */
+/** spec/cluster/models/pairwise/world.mu:176 */
 function onAwaitsBoot(x: DirectorWork, node: NodeId): void {
   const { state } = x
-  state.booting = x.wrote(31, union(state.booting, setOf<NodeId>([node])))
+  state.booting = x.wrote(35, union(state.booting, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/pairwise/world.mu:175 */
+/** spec/cluster/models/pairwise/world.mu:177 */
 function onFencingBusy(x: DirectorWork, { busy }: FencingBusy, node: NodeId): void {
   const { state } = x
   state.fencers = x.wrote(
-    32,
+    36,
     busy ? union(state.fencers, setOf<NodeId>([node])) : without(state.fencers, setOf<NodeId>([node])),
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:186 */
+/** spec/cluster/models/pairwise/world.mu:188 */
 function onGone(x: DirectorWork, { peer }: Gone): void {
   const { state } = x
-  state.admitted = x.wrote(33, without(state.admitted, setOf<NodeId>([peer])))
-  state.fencers = x.wrote(34, without(state.fencers, setOf<NodeId>([peer])))
+  state.admitted = x.wrote(37, without(state.admitted, setOf<NodeId>([peer])))
+  state.fencers = x.wrote(38, without(state.fencers, setOf<NodeId>([peer])))
 }
 
-/** spec/cluster/models/pairwise/world.mu:190 */
+/** spec/cluster/models/pairwise/world.mu:192 */
 function onPoweredOff(x: DirectorWork, { machine }: PoweredOff): void {
   const { state } = x
-  state.machines = x.wrote(35, put(state.machines, machine, emptyMap<string, ActiveCopy>()))
-  state.agents = x.wrote(36, only(state.agents, run => run.node !== machine))
-  state.scarred = x.wrote(37, without(state.scarred, setOf<NodeId>([machine])))
-  state.ailing = x.wrote(38, without(state.ailing, setOf<NodeId>([machine])))
+  state.machines = x.wrote(39, put(state.machines, machine, emptyMap<string, ActiveCopy>()))
+  state.agents = x.wrote(40, only(state.agents, run => run.node !== machine))
+  state.scarred = x.wrote(41, without(state.scarred, setOf<NodeId>([machine])))
+  state.ailing = x.wrote(42, without(state.ailing, setOf<NodeId>([machine])))
 }
 
 /**
  * A resource has a role from the beginning of its start or promotion to the end of its stop or demotion.
- * (spec/cluster/models/pairwise/world.mu:200)
+ * (spec/cluster/models/pairwise/world.mu:202)
  */
 function onAgentCalled(x: DirectorWork, { job, definition }: AgentCalled, node: NodeId): void {
   const { config, state } = x
-  state.begun = x.wrote(39, true)
-  state.agents = x.wrote(40, union(state.agents, setOf<AgentRun>([AgentRun$({ node, job, definition })])))
+  state.begun = x.wrote(43, true)
+  state.agents = x.wrote(44, union(state.agents, setOf<AgentRun>([AgentRun$({ node, job, definition })])))
   x.emit(AgentBegan$({
     kind: 'AgentBegan',
     machine: node,
@@ -546,21 +565,21 @@ function onAgentCalled(x: DirectorWork, { job, definition }: AgentCalled, node: 
     healthy: !has(state.ailing, node) && (config.features.onFail !== 'ignore' || size(state.scarred) === 0),
   }))
   const role = roleOn(x, node, job.name)
-  if (x.asked(41, job.task === 'start' && role === stopped)) {
+  if (x.asked(45, job.task === taskStart && role === stopped)) {
     setRole(x, node, job.name, started, definition)
   }
-  if (x.asked(42, job.task === 'promote' && role === started)) {
+  if (x.asked(46, job.task === taskPromote && role === started)) {
     setRole(
       x,
       node,
       job.name,
       promoted,
-      valueAt(valueAt(state.machines, node, '212:41'), job.name, '212:41').definition,
+      valueAt(valueAt(state.machines, node, '214:41'), job.name, '214:41').definition,
     )
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:117 */
+/** spec/cluster/models/pairwise/world.mu:119 */
 function proceed(x: DirectorWork): void {
   const { config, state } = x
   const run = config.features.slowNode === 1 ? last(state.agents) : first(state.agents)
@@ -575,7 +594,7 @@ function proceed(x: DirectorWork): void {
     state.split = x.wrote(2, false)
     x.emit(Mend$({ kind: 'Mend' }))
   } else if (x.asked(3, size(state.booting) !== 0)) {
-    boot(x, max(state.booting, '128:12'))
+    boot(x, max(state.booting, '130:12'))
     if (x.asked(4, !state.begun)) {
       boot(x, 1)
     }
@@ -584,7 +603,7 @@ function proceed(x: DirectorWork): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:135 */
+/** spec/cluster/models/pairwise/world.mu:137 */
 function strike(x: DirectorWork, mishap: Mishap): void {
   const { state } = x
   state.struck = x.wrote(5, true)
@@ -610,15 +629,15 @@ function strike(x: DirectorWork, mishap: Mishap): void {
   state.errands = x.wrote(7, List.of<Errand>())
 }
 
-/** spec/cluster/models/pairwise/world.mu:158 */
+/** spec/cluster/models/pairwise/world.mu:160 */
 function runErrand(x: DirectorWork): void {
   const { state } = x
-  const errand = itemAt(state.errands, 0, '159:11')
+  const errand = itemAt(state.errands, 0, '161:11')
   if (errand === 'PassTime') {
-    state.now = x.wrote(8, int(state.now + 100, '160:26'))
+    state.now = x.wrote(8, int(state.now + 100, '162:26'))
   } else if (errand === 'Perish') {
     for (const node of state.admitted.items.filter(
-      n => isFaulty(x, n) && has(valueAt(state.machines, n, '161:81'), 'web')
+      n => isFaulty(x, n) && has(valueAt(state.machines, n, '163:81'), 'web')
     )) {
       setRole(x, node, 'web', stopped, '')
       fail(x, node, probe)
@@ -626,28 +645,28 @@ function runErrand(x: DirectorWork): void {
   } else {
     x.send(RunErrand$({ kind: 'RunErrand', errand }), 2)
   }
-  for (const node2 of (among<Errand>(itemAt(state.errands, 0, '167:20'), 'PassTime', 'Perish')
+  for (const node2 of (among<Errand>(itemAt(state.errands, 0, '169:20'), 'PassTime', 'Perish')
     ? state.admitted
     : emptySet<NodeId>()).items) {
     x.send(
-      MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node2, '168:33'), now: state.now }),
+      MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node2, '170:33'), now: state.now }),
       node2,
     )
   }
   state.errands = x.wrote(9, drop(state.errands, 1))
 }
 
-/** spec/cluster/models/pairwise/world.mu:178 */
+/** spec/cluster/models/pairwise/world.mu:180 */
 function boot(x: DirectorWork, node: NodeId): void {
   const { state } = x
   state.booting = x.wrote(10, without(state.booting, setOf<NodeId>([node])))
   state.admitted = x.wrote(11, union(state.admitted, setOf<NodeId>([node])))
   state.agents = x.wrote(12, only(state.agents, run => run.node !== node))
-  x.send(MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node, '183:23'), now: state.now }), node)
+  x.send(MachineState$({ kind: 'MachineState', active: valueAt(state.machines, node, '185:23'), now: state.now }), node)
   x.send(MayBoot$({ kind: 'MayBoot' }), node)
 }
 
-/** spec/cluster/models/pairwise/world.mu:218 */
+/** spec/cluster/models/pairwise/world.mu:220 */
 function end(x: DirectorWork, run: AgentRun): void {
   const { config, state } = x
   state.agents = x.wrote(13, without(state.agents, setOf<AgentRun>([run])))
@@ -657,84 +676,103 @@ function end(x: DirectorWork, run: AgentRun): void {
     state.failuresLeft > 0 &&
     isFaulty(x, node) &&
     config.features.failing === (isProbe(job) ? 'probe' : job.task)
-  let code: number = 1
-  if (x.asked(14, !fails || job.task === 'migrate_to')) {
+  let code: number = exitError
+  if (x.asked(14, !fails || job.task === taskMigrateTo)) {
     code = perform(x, run)
   }
   if (x.asked(15, fails)) {
-    state.failuresLeft = x.wrote(16, int(state.failuresLeft - 1, '231:23'))
-    code = 1
+    state.failuresLeft = x.wrote(16, int(state.failuresLeft - 1, '233:23'))
+    code = exitError
   }
-  if (x.asked(17, job.task !== 'notify' && (fails || code !== 0 && !isProbe(job)))) {
+  if (x.asked(17, job.task !== taskNotify && (fails || code !== exitOk && !isProbe(job)))) {
     fail(x, node, job)
   }
   if (x.asked(18, has(state.admitted, node))) {
-    x.send(AgentEnded$({ kind: 'AgentEnded', job, code, active: valueAt(state.machines, node, '235:68') }), node)
+    x.send(AgentEnded$({ kind: 'AgentEnded', job, code, active: valueAt(state.machines, node, '237:68') }), node)
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:238 */
+/** spec/cluster/models/pairwise/world.mu:240 */
 function perform(x: DirectorWork, run: AgentRun): number {
   const { state } = x
   const node = run.node
   const name2 = run.job.name
   const task = run.job.task
-  if (x.asked(19, among<string>(task, 'monitor', 'notify'))) {
-    return task === 'notify' ? 0 : monitorCode(valueAt(state.machines, node, '243:58'), name2)
+  if (x.asked(19, among<string>(task, taskMonitor, taskNotify))) {
+    return task === taskNotify ? exitOk : monitorCode(valueAt(state.machines, node, '245:65'), name2)
   }
-  if (x.asked(20, task !== 'stop' && !has(valueAt(state.machines, node, '245:39'), name2))) {
-    return 7
+  if (x.asked(20, task !== taskStop && !has(valueAt(state.machines, node, '247:41'), name2))) {
+    return exitNotRunning
   }
-  if (task === 'stop') {
-    setRole(x, node, name2, stopped, '')
-  } else if (task === 'demote') {
-    setRole(x, node, name2, started, valueAt(valueAt(state.machines, node, '248:48'), name2, '248:48').definition)
-  } else if (task === 'reload-agent') {
-    state.machines = x.wrote(
-      21,
-      put(
-        state.machines,
-        node,
-        put(
-          valueAt(state.machines, node, '249:25'),
-          name2,
-          alter(valueAt(valueAt(state.machines, node, '249:25'), name2, '249:25'), { definition: run.definition }),
-        ),
-      ),
-    )
-  } else if (task === 'migrate_to') {
-    if (x.asked(22, !has(state.admitted, otherThan(node)))) {
-      return 1
+  matched: {
+    {
+      if (x.asked(21, task === taskStop)) {
+        setRole(x, node, name2, stopped, '')
+        break matched
+      }
     }
-    const definition = valueAt(valueAt(state.machines, node, '252:26'), name2, '252:26').definition
-    setRole(x, node, name2, stopped, '')
-    setRole(x, otherThan(node), name2, started, definition)
-    for (const n of keysOf(state.machines).items) {
-      x.emit(ConditionChanged$({
-        kind: 'ConditionChanged',
-        machine: n,
-        instance: Instance$({ name: name2, number: null }),
-        condition: null,
-      }))
+    {
+      if (x.asked(22, task === taskDemote)) {
+        setRole(x, node, name2, started, valueAt(valueAt(state.machines, node, '250:63'), name2, '250:63').definition)
+        break matched
+      }
     }
-    return 0
-  } else {
-    // the role was taken when the agent began
+    {
+      if (x.asked(23, task === taskReloadAgent)) {
+        state.machines = x.wrote(
+          24,
+          put(
+            state.machines,
+            node,
+            put(
+              valueAt(state.machines, node, '251:39'),
+              name2,
+              alter(valueAt(valueAt(state.machines, node, '251:39'), name2, '251:39'), { definition: run.definition }),
+            ),
+          ),
+        )
+        break matched
+      }
+    }
+    {
+      if (x.asked(25, task === taskMigrateTo)) {
+        if (x.asked(26, !has(state.admitted, otherThan(node)))) {
+          return exitError
+        }
+        const definition = valueAt(valueAt(state.machines, node, '254:26'), name2, '254:26').definition
+        setRole(x, node, name2, stopped, '')
+        setRole(x, otherThan(node), name2, started, definition)
+        for (const n of keysOf(state.machines).items) {
+          x.emit(ConditionChanged$({
+            kind: 'ConditionChanged',
+            machine: n,
+            instance: Instance$({ name: name2, number: null }),
+            condition: null,
+          }))
+        }
+        return exitOk
+        break matched
+      }
+    }
+    {
+      // the role was taken when the agent began
+      break matched
+    }
   }
-  if (x.asked(23, name2 === 'web' && among<string>(task, 'stop', 'start'))) {
-    state.ailing = x.wrote(24, without(state.ailing, setOf<NodeId>([node])))
+  if (x.asked(27, name2 === 'web' && among<string>(task, taskStop, taskStart))) {
+    state.ailing = x.wrote(28, without(state.ailing, setOf<NodeId>([node])))
   }
-  if (x.asked(25, name2 !== 'web' || !has(state.ailing, node))) {
+  if (x.asked(29, name2 !== 'web' || !has(state.ailing, node))) {
     reportCondition(x, node, name2)
   }
-  return 0
+  return exitOk
 }
 
-/** spec/cluster/models/pairwise/world.mu:269 */
+/** spec/cluster/models/pairwise/world.mu:271 */
 function fail(x: DirectorWork, node: NodeId, job: Job): void {
   const { state } = x
-  state.scarred = x.wrote(26, union(state.scarred, setOf<NodeId>([node])))
-  state.ailing = x.wrote(27, union(state.ailing, setOf<NodeId>([node])))
+  state.scarred = x.wrote(30, union(state.scarred, setOf<NodeId>([node])))
+  state.ailing = x.wrote(31, union(state.ailing, setOf<NodeId>([node])))
   x.emit(AgentFailed$({ kind: 'AgentFailed', machine: node, job }))
   x.emit(ConditionChanged$({
     kind: 'ConditionChanged',
@@ -744,7 +782,7 @@ function fail(x: DirectorWork, node: NodeId, job: Job): void {
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:276 */
+/** spec/cluster/models/pairwise/world.mu:278 */
 function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
   const { state } = x
   const role: TrueRole = (roleOn(x, node, name2) === promoted
@@ -752,7 +790,7 @@ function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
     : roleOn(x, node, name2) === started ? 'Running' : 'Inactive') as TrueRole
   const definition: string = role === 'Inactive'
     ? ''
-    : valueAt(valueAt(state.machines, node, '279:55'), name2, '279:55').definition
+    : valueAt(valueAt(state.machines, node, '281:55'), name2, '281:55').definition
   const condition = Condition$({ role, hasFailed: has(state.scarred, node), definition })
   x.emit(ConditionChanged$({
     kind: 'ConditionChanged',
@@ -762,37 +800,37 @@ function reportCondition(x: DirectorWork, node: NodeId, name2: string): void {
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:284 */
+/** spec/cluster/models/pairwise/world.mu:286 */
 function setRole(x: DirectorWork, node: NodeId, name2: string, role: number, definition: string): void {
   const { state } = x
   state.machines = x.wrote(
-    28,
+    32,
     put(
       state.machines,
       node,
       role === stopped
-        ? dropKeys(valueAt(state.machines, node, '286:31'), setOf<string>([name2]))
+        ? dropKeys(valueAt(state.machines, node, '288:31'), setOf<string>([name2]))
         : merge(
-            valueAt(state.machines, node, '287:12'),
+            valueAt(state.machines, node, '289:12'),
             mapOf<string, ActiveCopy>([[name2, ActiveCopy$({ role, definition })]]),
           ),
     ),
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:83 */
+/** spec/cluster/models/pairwise/world.mu:85 */
 function finished({ state }: DirectorReading): boolean {
   return size(state.agents) === 0 && size(state.errands) === 0 && size(state.admitted) === 2 && !state.split
 }
 
-/** spec/cluster/models/pairwise/world.mu:84 */
+/** spec/cluster/models/pairwise/world.mu:86 */
 function roleOn({ state }: DirectorReading, node: NodeId, name2: string): number {
-  return has(valueAt(state.machines, node, '84:55'), name2)
-    ? valueAt(valueAt(state.machines, node, '84:75'), name2, '84:75').role
+  return has(valueAt(state.machines, node, '86:55'), name2)
+    ? valueAt(valueAt(state.machines, node, '86:75'), name2, '86:75').role
     : stopped
 }
 
-/** spec/cluster/models/pairwise/world.mu:101 */
+/** spec/cluster/models/pairwise/world.mu:103 */
 function moves(x: DirectorReading): SortedSet<DirectorMove> {
   const { config, state } = x
   let all: SortedSet<DirectorMove> = setOf<DirectorMove>([Continue$({ kind: 'Continue' })])
@@ -810,7 +848,7 @@ function moves(x: DirectorReading): SortedSet<DirectorMove> {
   return all
 }
 
-/** spec/cluster/models/pairwise/world.mu:111 */
+/** spec/cluster/models/pairwise/world.mu:113 */
 function isPossible({ state }: DirectorReading, mishap: Mishap): boolean {
   if (mishap.kind === 'Haste') return size(state.agents) !== 0 && size(state.errands) !== 0
   if (mishap.kind === 'TicketAndNodeLoss') return includes(state.errands, 'RevokeTicket') &&
@@ -818,17 +856,17 @@ function isPossible({ state }: DirectorReading, mishap: Mishap): boolean {
   return true
 }
 
-/** spec/cluster/models/pairwise/world.mu:216 */
+/** spec/cluster/models/pairwise/world.mu:218 */
 function isFaulty({ config }: DirectorGiven, node: NodeId): boolean {
-  return node === 1 || config.features.everywhere || config.features.failing === 'migrate_from'
+  return node === 1 || config.features.everywhere || config.features.failing === taskMigrateFrom
 }
 
-/** The first guarantee. (spec/cluster/models/pairwise/world.mu:291) */
+/** The first guarantee. (spec/cluster/models/pairwise/world.mu:293) */
 function isActiveOnce(x: DirectorReading): boolean {
   const { config, state } = x
   return intersect(
-    keysOf(valueAt(state.machines, 1, '292:25')),
-    keysOf(valueAt(state.machines, 2, '292:45')),
+    keysOf(valueAt(state.machines, 1, '294:25')),
+    keysOf(valueAt(state.machines, 2, '294:45')),
   ).items.every(
     name2 => name2 !== 'replica' &&
       instancesOf(config.features) === 2 &&
@@ -836,13 +874,13 @@ function isActiveOnce(x: DirectorReading): boolean {
   )
 }
 
-/** spec/cluster/models/pairwise/world.mu:294 */
+/** spec/cluster/models/pairwise/world.mu:296 */
 function areOppositesApart(x: DirectorReading): boolean {
   const { config, state } = x
   return !keysOf(state.machines).items.some(
     a => keysOf(state.machines).items.some(
       b => roleOn(x, a, 'web') >= Math.max(started, ticketRole(config.features)) &&
-        has(valueAt(state.machines, b, '296:86'), 'replica')
+        has(valueAt(state.machines, b, '298:86'), 'replica')
     )
   )
 }
@@ -861,49 +899,53 @@ const settingsOfDirector: Settings<DirectorConfig> = {
 }
 
 const sitesOfDirector: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 122, column: 10, text: 'fencers == {} and not finished()', reason: 'the cluster is not at rest, or there is nothing left to do' },
-  /* 1 */ { kind: 'if', file, line: 124, column: 8, text: 'split' },
-  /* 2 */ { kind: 'assign', file, line: 125, column: 7, text: 'split := false', field: 'split' },
-  /* 3 */ { kind: 'if', file, line: 127, column: 15, text: 'booting != {}' },
-  /* 4 */ { kind: 'if', file, line: 129, column: 10, text: 'not begun' },
-  /* 5 */ { kind: 'assign', file, line: 136, column: 5, text: 'struck := true', field: 'struck' },
-  /* 6 */ { kind: 'assign', file, line: 145, column: 9, text: 'split := true', field: 'split' },
-  /* 7 */ { kind: 'assign', file, line: 155, column: 5, text: 'errands := []', field: 'errands' },
-  /* 8 */ { kind: 'assign', file, line: 160, column: 19, text: 'now := now + 100', field: 'now' },
-  /* 9 */ { kind: 'assign', file, line: 169, column: 5, text: 'errands := drop(errands, 1)', field: 'errands' },
-  /* 10 */ { kind: 'assign', file, line: 179, column: 5, text: 'booting := booting - { node }', field: 'booting' },
-  /* 11 */ { kind: 'assign', file, line: 180, column: 5, text: 'admitted := admitted + { node }', field: 'admitted' },
-  /* 12 */ { kind: 'assign', file, line: 182, column: 5, text: 'agents := { run for run in agents where run.node != node }', field: 'agents' },
-  /* 13 */ { kind: 'assign', file, line: 219, column: 5, text: 'agents := agents - { run }', field: 'agents' },
-  /* 14 */ { kind: 'if', file, line: 229, column: 8, text: 'not fails or job.task == "migrate_to"' },
-  /* 15 */ { kind: 'if', file, line: 230, column: 8, text: 'fails' },
-  /* 16 */ { kind: 'assign', file, line: 231, column: 7, text: 'failuresLeft := failuresLeft - 1', field: 'failuresLeft' },
-  /* 17 */ { kind: 'if', file, line: 234, column: 8, text: 'job.task != "notify" and (fails or code != 0 and not isProbe(job))' },
-  /* 18 */ { kind: 'if', file, line: 235, column: 8, text: 'node in admitted' },
-  /* 19 */ { kind: 'if', file, line: 242, column: 8, text: 'task in { "monitor", "notify" }' },
-  /* 20 */ { kind: 'if', file, line: 245, column: 8, text: 'task != "stop" and name not in machines[node]' },
-  /* 21 */ { kind: 'assign', file, line: 249, column: 25, text: 'machines[node][name].definition := run.definition', field: 'machines' },
-  /* 22 */ { kind: 'if', file, line: 251, column: 12, text: 'otherThan(node) not in admitted' },
-  /* 23 */ { kind: 'if', file, line: 264, column: 8, text: 'name == "web" and task in { "stop", "start" }' },
-  /* 24 */ { kind: 'assign', file, line: 264, column: 56, text: 'ailing := ailing - { node }', field: 'ailing' },
-  /* 25 */ { kind: 'if', file, line: 265, column: 8, text: 'name != "web" or node not in ailing' },
-  /* 26 */ { kind: 'assign', file, line: 270, column: 5, text: 'scarred := scarred + { node }', field: 'scarred' },
-  /* 27 */ { kind: 'assign', file, line: 271, column: 5, text: 'ailing := ailing + { node }', field: 'ailing' },
-  /* 28 */ { kind: 'assign', file, line: 285, column: 5, text: 'machines[node] := if role == stopped then machines[node] - { name } else machines[node] + { name: ActiveCopy(role: role, definition: definition) }', field: 'machines' },
-  /* 29 */ { kind: 'when', file, line: 89, column: 10, text: 'size(admitted + booting) == 2', reason: 'a daemon has yet to restart' },
-  /* 30 */ { kind: 'assign', file, line: 95, column: 9, text: 'proposed := true', field: 'proposed' },
-  /* 31 */ { kind: 'assign', file, line: 174, column: 29, text: 'booting := booting + { node }', field: 'booting' },
-  /* 32 */ { kind: 'assign', file, line: 176, column: 5, text: 'fencers := if busy then fencers + { node } else fencers - { node }', field: 'fencers' },
-  /* 33 */ { kind: 'assign', file, line: 187, column: 5, text: 'admitted := admitted - { peer }', field: 'admitted' },
-  /* 34 */ { kind: 'assign', file, line: 188, column: 5, text: 'fencers := fencers - { peer }', field: 'fencers' },
-  /* 35 */ { kind: 'assign', file, line: 191, column: 5, text: 'machines[machine] := {}', field: 'machines' },
-  /* 36 */ { kind: 'assign', file, line: 192, column: 5, text: 'agents := { run for run in agents where run.node != machine }', field: 'agents' },
-  /* 37 */ { kind: 'assign', file, line: 193, column: 5, text: 'scarred := scarred - { machine }', field: 'scarred' },
-  /* 38 */ { kind: 'assign', file, line: 194, column: 5, text: 'ailing := ailing - { machine }', field: 'ailing' },
-  /* 39 */ { kind: 'assign', file, line: 201, column: 5, text: 'begun := true', field: 'begun' },
-  /* 40 */ { kind: 'assign', file, line: 202, column: 5, text: 'agents := agents + { AgentRun(node: node, job: job, definition: definition) }', field: 'agents' },
-  /* 41 */ { kind: 'if', file, line: 210, column: 8, text: 'job.task == "start" and role == stopped' },
-  /* 42 */ { kind: 'if', file, line: 211, column: 8, text: 'job.task == "promote" and role == started' },
+  /* 0 */ { kind: 'when', file, line: 124, column: 10, text: 'fencers == {} and not finished()', reason: 'the cluster is not at rest, or there is nothing left to do' },
+  /* 1 */ { kind: 'if', file, line: 126, column: 8, text: 'split' },
+  /* 2 */ { kind: 'assign', file, line: 127, column: 7, text: 'split := false', field: 'split' },
+  /* 3 */ { kind: 'if', file, line: 129, column: 15, text: 'booting != {}' },
+  /* 4 */ { kind: 'if', file, line: 131, column: 10, text: 'not begun' },
+  /* 5 */ { kind: 'assign', file, line: 138, column: 5, text: 'struck := true', field: 'struck' },
+  /* 6 */ { kind: 'assign', file, line: 147, column: 9, text: 'split := true', field: 'split' },
+  /* 7 */ { kind: 'assign', file, line: 157, column: 5, text: 'errands := []', field: 'errands' },
+  /* 8 */ { kind: 'assign', file, line: 162, column: 19, text: 'now := now + 100', field: 'now' },
+  /* 9 */ { kind: 'assign', file, line: 171, column: 5, text: 'errands := drop(errands, 1)', field: 'errands' },
+  /* 10 */ { kind: 'assign', file, line: 181, column: 5, text: 'booting := booting - { node }', field: 'booting' },
+  /* 11 */ { kind: 'assign', file, line: 182, column: 5, text: 'admitted := admitted + { node }', field: 'admitted' },
+  /* 12 */ { kind: 'assign', file, line: 184, column: 5, text: 'agents := { run for run in agents where run.node != node }', field: 'agents' },
+  /* 13 */ { kind: 'assign', file, line: 221, column: 5, text: 'agents := agents - { run }', field: 'agents' },
+  /* 14 */ { kind: 'if', file, line: 231, column: 8, text: 'not fails or job.task == taskMigrateTo' },
+  /* 15 */ { kind: 'if', file, line: 232, column: 8, text: 'fails' },
+  /* 16 */ { kind: 'assign', file, line: 233, column: 7, text: 'failuresLeft := failuresLeft - 1', field: 'failuresLeft' },
+  /* 17 */ { kind: 'if', file, line: 236, column: 8, text: 'job.task != taskNotify and (fails or code != exitOk and not isProbe(job))' },
+  /* 18 */ { kind: 'if', file, line: 237, column: 8, text: 'node in admitted' },
+  /* 19 */ { kind: 'if', file, line: 244, column: 8, text: 'task in { taskMonitor, taskNotify }' },
+  /* 20 */ { kind: 'if', file, line: 247, column: 8, text: 'task != taskStop and name not in machines[node]' },
+  /* 21 */ { kind: 'where', file, line: 249, column: 15, text: 't == taskStop' },
+  /* 22 */ { kind: 'where', file, line: 250, column: 15, text: 't == taskDemote' },
+  /* 23 */ { kind: 'where', file, line: 251, column: 15, text: 't == taskReloadAgent' },
+  /* 24 */ { kind: 'assign', file, line: 251, column: 39, text: 'machines[node][name].definition := run.definition', field: 'machines' },
+  /* 25 */ { kind: 'where', file, line: 252, column: 15, text: 't == taskMigrateTo' },
+  /* 26 */ { kind: 'if', file, line: 253, column: 12, text: 'otherThan(node) not in admitted' },
+  /* 27 */ { kind: 'if', file, line: 266, column: 8, text: 'name == "web" and task in { taskStop, taskStart }' },
+  /* 28 */ { kind: 'assign', file, line: 266, column: 60, text: 'ailing := ailing - { node }', field: 'ailing' },
+  /* 29 */ { kind: 'if', file, line: 267, column: 8, text: 'name != "web" or node not in ailing' },
+  /* 30 */ { kind: 'assign', file, line: 272, column: 5, text: 'scarred := scarred + { node }', field: 'scarred' },
+  /* 31 */ { kind: 'assign', file, line: 273, column: 5, text: 'ailing := ailing + { node }', field: 'ailing' },
+  /* 32 */ { kind: 'assign', file, line: 287, column: 5, text: 'machines[node] := if role == stopped then machines[node] - { name } else machines[node] + { name: ActiveCopy(role: role, definition: definition) }', field: 'machines' },
+  /* 33 */ { kind: 'when', file, line: 91, column: 10, text: 'size(admitted + booting) == 2', reason: 'a daemon has yet to restart' },
+  /* 34 */ { kind: 'assign', file, line: 97, column: 9, text: 'proposed := true', field: 'proposed' },
+  /* 35 */ { kind: 'assign', file, line: 176, column: 29, text: 'booting := booting + { node }', field: 'booting' },
+  /* 36 */ { kind: 'assign', file, line: 178, column: 5, text: 'fencers := if busy then fencers + { node } else fencers - { node }', field: 'fencers' },
+  /* 37 */ { kind: 'assign', file, line: 189, column: 5, text: 'admitted := admitted - { peer }', field: 'admitted' },
+  /* 38 */ { kind: 'assign', file, line: 190, column: 5, text: 'fencers := fencers - { peer }', field: 'fencers' },
+  /* 39 */ { kind: 'assign', file, line: 193, column: 5, text: 'machines[machine] := {}', field: 'machines' },
+  /* 40 */ { kind: 'assign', file, line: 194, column: 5, text: 'agents := { run for run in agents where run.node != machine }', field: 'agents' },
+  /* 41 */ { kind: 'assign', file, line: 195, column: 5, text: 'scarred := scarred - { machine }', field: 'scarred' },
+  /* 42 */ { kind: 'assign', file, line: 196, column: 5, text: 'ailing := ailing - { machine }', field: 'ailing' },
+  /* 43 */ { kind: 'assign', file, line: 203, column: 5, text: 'begun := true', field: 'begun' },
+  /* 44 */ { kind: 'assign', file, line: 204, column: 5, text: 'agents := agents + { AgentRun(node: node, job: job, definition: definition) }', field: 'agents' },
+  /* 45 */ { kind: 'if', file, line: 212, column: 8, text: 'job.task == taskStart and role == stopped' },
+  /* 46 */ { kind: 'if', file, line: 213, column: 8, text: 'job.task == taskPromote and role == started' },
 ]
 
 const rulesOfDirector: Rules<DirectorConfig, DirectorState> = {
@@ -932,7 +974,7 @@ const rulesOfDirector: Rules<DirectorConfig, DirectorState> = {
   draft: (before, write) => produce<DirectorState, Open<DirectorState>>(before, write),
 }
 
-/** spec/cluster/models/pairwise/world.mu:56 */
+/** spec/cluster/models/pairwise/world.mu:58 */
 export const Director: Machine<DirectorConfig, DirectorState, {
   hears: Gone | PoweredOff,
   emits: Disturbed | Mend | ContactLost | Unplug | Part | KillAll | ConditionChanged | AgentFailed | AgentBegan,
@@ -949,7 +991,7 @@ export const Director: Machine<DirectorConfig, DirectorState, {
   kind: 'machine',
   name: 'Director',
   module: 'cluster/models/pairwise/world',
-  hash: '5e955df585e0d9d2d491b8d3471130a4cf32bd864957133e6bb08bccb3a4960d',
+  hash: '686d2bae19dd230a097a51d7d64b1a408d764cd59fd58d42db4a6253bcf56c2e',
   config: settingsOfDirector.fields,
   phases: [],
   state: rulesOfDirector.state,
@@ -969,7 +1011,7 @@ export const Director: Machine<DirectorConfig, DirectorState, {
     AgentBeganShape,
   ],
   sites: sitesOfDirector,
-  choosesAt: 'spec/cluster/models/pairwise/world.mu:90',
+  choosesAt: 'spec/cluster/models/pairwise/world.mu:92',
   rules: rulesOfDirector,
   configure: (self, given) => configure(settingsOfDirector, self, given),
   initial: (context, kept) => firstState(rulesOfDirector, context, kept),
@@ -1041,14 +1083,14 @@ function reactOfDirectedHost(name: string): Reaction<DirectedHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/pairwise/world.mu:314 */
+/** spec/cluster/models/pairwise/world.mu:316 */
 function onStartOfDirectedHost(x: DirectedHostWork): void {
   x.send(AwaitsBoot$({ kind: 'AwaitsBoot' }), 3)
 }
 
 /**
  * The next monitor and the next reading of the clock come at once, since each delay would multiply the states.
- * (spec/cluster/models/pairwise/world.mu:316)
+ * (spec/cluster/models/pairwise/world.mu:318)
  */
 function onMachineState(x: DirectedHostWork, { active: copies, now: time }: MachineState): void {
   const { state } = x
@@ -1059,13 +1101,13 @@ function onMachineState(x: DirectedHostWork, { active: copies, now: time }: Mach
     x.emit(Finished$({
       kind: 'Finished',
       job,
-      ending: Ending$({ status: 0, code: monitorCode(state.active, job.name), at: state.now, reason: '' }),
+      ending: Ending$({ status: statusDone, code: monitorCode(state.active, job.name), at: state.now, reason: '' }),
     }))
   } else {}
   x.emit(ReadClock$({ kind: 'ReadClock' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:324 */
+/** spec/cluster/models/pairwise/world.mu:326 */
 function onMayBoot(x: DirectedHostWork): void {
   const { state } = x
   if (x.asked(4, size(state.active) !== 0)) {
@@ -1080,7 +1122,7 @@ function onMayBoot(x: DirectedHostWork): void {
   x.emit(JoinRing$({ kind: 'JoinRing' }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:330 */
+/** spec/cluster/models/pairwise/world.mu:332 */
 function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   const { config } = x
   const changed = config.features.change === 'none' ? emptySet<string>() : setOf<string>(['web'])
@@ -1115,28 +1157,28 @@ function onRunErrand(x: DirectedHostWork, { errand }: RunErrand): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:342 */
+/** spec/cluster/models/pairwise/world.mu:344 */
 function onSynchronized(x: DirectedHostWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(5, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:343 */
+/** spec/cluster/models/pairwise/world.mu:345 */
 function onReconfigured(x: DirectedHostWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(6, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:344 */
+/** spec/cluster/models/pairwise/world.mu:346 */
 function onPlanned(x: DirectedHostWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(7, labelIn(cluster))
 }
 
-/** spec/cluster/models/pairwise/world.mu:345 */
+/** spec/cluster/models/pairwise/world.mu:347 */
 function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): void {
   const { config, state } = x
-  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '346:39').definition === state.configured
+  const same2 = has(state.active, job.name) && valueAt(state.active, job.name, '348:39').definition === state.configured
   x.emit(ParametersCompared$({
     kind: 'ParametersCompared',
     job,
@@ -1144,25 +1186,25 @@ function onCompareParameters(x: DirectedHostWork, { job }: CompareParameters): v
   }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:352 */
+/** spec/cluster/models/pairwise/world.mu:354 */
 function onReadClock(x: DirectedHostWork): void {
   const { state } = x
   x.emit(ClockRead$({ kind: 'ClockRead', reading: LocalTime$({ utc: state.now, offset: 0 }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:354 */
+/** spec/cluster/models/pairwise/world.mu:356 */
 function onRun(x: DirectedHostWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(8, job.name === 'web' && job.task !== 'notify')) {
+  if (x.asked(8, job.name === 'web' && job.task !== taskNotify)) {
     state.lastMonitor = x.wrote(9, job.interval > 0 ? job : null)
   }
-  if (x.asked(10, job.interval > 0 || job.task === 'expect')) {
+  if (x.asked(10, job.interval > 0 || job.task === taskExpect)) {
     x.emit(Ended$({
       kind: 'Ended',
       job,
       ending: Ending$({
-        status: 0,
-        code: job.interval > 0 ? monitorCode(state.active, job.name) : 0,
+        status: statusDone,
+        code: job.interval > 0 ? monitorCode(state.active, job.name) : exitOk,
         at: state.now,
         reason: '',
       }),
@@ -1172,24 +1214,24 @@ function onRun(x: DirectedHostWork, { job }: Run): void {
   }
 }
 
-/** spec/cluster/models/pairwise/world.mu:367 */
+/** spec/cluster/models/pairwise/world.mu:373 */
 function onAgentEnded(x: DirectedHostWork, { job, code, active: copies }: AgentEnded): void {
   const { state } = x
   state.active = x.wrote(11, copies)
-  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: 0, code, at: state.now, reason: '' }) }))
+  x.emit(Ended$({ kind: 'Ended', job, ending: Ending$({ status: statusDone, code, at: state.now, reason: '' }) }))
 }
 
-/** spec/cluster/models/pairwise/world.mu:372 */
+/** spec/cluster/models/pairwise/world.mu:378 */
 function onFencingNeeded(x: DirectedHostWork, { requests }: FencingNeeded): void {
   reportFencing(x, size(requests) !== 0)
 }
 
-/** spec/cluster/models/pairwise/world.mu:373 */
+/** spec/cluster/models/pairwise/world.mu:379 */
 function onRegular(x: DirectedHostWork): void {
   reportFencing(x, false)
 }
 
-/** spec/cluster/models/pairwise/world.mu:374 */
+/** spec/cluster/models/pairwise/world.mu:380 */
 function reportFencing(x: DirectedHostWork, busy: boolean): void {
   const { state } = x
   if (x.asked(0, busy !== state.awaitsDevice)) {
@@ -1207,18 +1249,18 @@ const settingsOfDirectedHost: Settings<DirectedHostConfig> = {
 }
 
 const sitesOfDirectedHost: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 375, column: 8, text: 'busy != awaitsDevice' },
-  /* 1 */ { kind: 'assign', file, line: 376, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
-  /* 2 */ { kind: 'assign', file, line: 317, column: 5, text: 'active := copies', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 318, column: 5, text: 'now := time', field: 'now' },
-  /* 4 */ { kind: 'if', file, line: 325, column: 8, text: 'active != {}' },
-  /* 5 */ { kind: 'assign', file, line: 342, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 6 */ { kind: 'assign', file, line: 343, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 7 */ { kind: 'assign', file, line: 344, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 8 */ { kind: 'if', file, line: 355, column: 8, text: 'job.name == "web" and job.task != "notify"' },
-  /* 9 */ { kind: 'assign', file, line: 356, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
-  /* 10 */ { kind: 'if', file, line: 358, column: 8, text: 'job.interval > 0 or job.task == "expect"' },
-  /* 11 */ { kind: 'assign', file, line: 368, column: 5, text: 'active := copies', field: 'active' },
+  /* 0 */ { kind: 'if', file, line: 381, column: 8, text: 'busy != awaitsDevice' },
+  /* 1 */ { kind: 'assign', file, line: 382, column: 5, text: 'awaitsDevice := busy', field: 'awaitsDevice' },
+  /* 2 */ { kind: 'assign', file, line: 319, column: 5, text: 'active := copies', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 320, column: 5, text: 'now := time', field: 'now' },
+  /* 4 */ { kind: 'if', file, line: 327, column: 8, text: 'active != {}' },
+  /* 5 */ { kind: 'assign', file, line: 344, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 6 */ { kind: 'assign', file, line: 345, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 7 */ { kind: 'assign', file, line: 346, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 8 */ { kind: 'if', file, line: 357, column: 8, text: 'job.name == "web" and job.task != taskNotify' },
+  /* 9 */ { kind: 'assign', file, line: 358, column: 7, text: 'lastMonitor := if job.interval > 0 then Some(job) else None', field: 'lastMonitor' },
+  /* 10 */ { kind: 'if', file, line: 360, column: 8, text: 'job.interval > 0 or job.task == taskExpect' },
+  /* 11 */ { kind: 'assign', file, line: 374, column: 5, text: 'active := copies', field: 'active' },
 ]
 
 const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
@@ -1237,7 +1279,7 @@ const rulesOfDirectedHost: Rules<DirectedHostConfig, DirectedHostState> = {
 
 /**
  * A node's end of `Director`. Recurring monitors, comparisons and the clock answer at once.
- * (spec/cluster/models/pairwise/world.mu:300)
+ * (spec/cluster/models/pairwise/world.mu:302)
  */
 export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
   hears: Synchronized | Reconfigured | Planned | CompareParameters | ReadClock | Run | FencingNeeded | Regular,
@@ -1247,7 +1289,7 @@ export const DirectedHost: Machine<DirectedHostConfig, DirectedHostState, {
   kind: 'machine',
   name: 'DirectedHost',
   module: 'cluster/models/pairwise/world',
-  hash: '5e5127a0d06c5ae27e1835472cebad01054e21b4d549039ddfe04b4fdafe2c99',
+  hash: '624c95c657cd960849577ba4a64f8689d4ab2490cde2e16db8fbdf2c89d2fe00',
   config: settingsOfDirectedHost.fields,
   phases: [],
   state: rulesOfDirectedHost.state,

@@ -1,3 +1,15 @@
 // Written by `npm run gen` from spec/aliases.txt. Do not edit.
 
 export * from '../../../policy/unpack/operations.ts'
+export { effectiveExitCode } from '../../../policy/ocf.ts'
+export { exitFailedPromoted as failedPromoted } from '../../../policy/ocf.ts'
+export { exitOk as ok } from '../../../policy/ocf.ts'
+export { exitNotInstalled as notInstalled } from '../../../policy/ocf.ts'
+export { exitNotRunning as notRunning } from '../../../policy/ocf.ts'
+export { statusPending as pending } from '../../../policy/ocf.ts'
+export { exitPromoted as runsPromoted } from '../../../policy/ocf.ts'
+export { statusDone } from '../../../policy/ocf.ts'
+export { statusFatalError } from '../../../policy/ocf.ts'
+export { statusHardError } from '../../../policy/ocf.ts'
+export { statusNotConnected } from '../../../policy/ocf.ts'
+export { statusNotInstalled } from '../../../policy/ocf.ts'

@@ -1,7 +1,8 @@
 /// Builds a CIB for two nodes from a choice of features, and the commands that exercise them.
 
 use policy/cib: Location, Operation, Promotion, ResourceEntry, Ticket
-use policy/state: promoted, unpromoted
+use policy/ocf: taskMonitor
+use policy/state: promoted, unpromoted, unknown
 use policy/values: NameValueSet, Value
 use cluster/messages: Cluster, booleanValue
 use cluster/models/cibs: preferring, redefined, requiringUnfencing, set, sized, value, withQuorumPolicy
@@ -40,7 +41,7 @@ fn errandsFor(f: Features): list<Errand> {
     for e in all
     where match e {
       Refresh => f.failing == "probe"
-      Perish => f.failing == "monitor"
+      Perish => f.failing == taskMonitor
       PassTime => f.failureTimeout
       Relocate => true
       _ => f.ticket != "none"
@@ -52,7 +53,7 @@ fn isCloned(f: Features): bool = f.promotion != "none" or f.notification
 fn hasReplica(f: Features): bool = f.ticket in { "opposite", "opposite role" }
 /// The role that depends on the ticket.
 fn ticketRole(f: Features): int =
-  if f.promotion != "none" and f.ticket in { "demote", "fence", "opposite role" } then promoted else 0
+  if f.promotion != "none" and f.ticket in { "demote", "fence", "opposite role" } then promoted else unknown
 /// An instance can migrate only if its clone leaves a node free.
 fn instancesOf(f: Features): int = if isCloned(f) and not f.migration then 2 else 1
 
@@ -61,16 +62,16 @@ fn numeric(n: int): Value = value("", None, Some(n)) with { score: Some(n), numb
 fn operationsOf(f: Features): list<Operation> {
   let values: map<text, Value> = if f.onFail == "default" then {} else { "on-fail": value(f.onFail, None, None) }
   let one = Operation(
-    name: if f.failing == "probe" then "monitor" else f.failing,
+    name: if f.failing == "probe" then taskMonitor else f.failing,
     interval: 0,
-    role: 0,
+    role: unknown,
     values: values,
     blocks: []
   )
-  if f.failing != "monitor" { return if values == {} then [] else [one] }
+  if f.failing != taskMonitor { return if values == {} then [] else [one] }
   return [
     one with { interval: 1_000 * (1 + role), role: role }
-    for role in if f.promotion == "none" then [0] else [unpromoted, promoted]
+    for role in if f.promotion == "none" then [unknown] else [unpromoted, promoted]
   ]
 }
 
@@ -130,7 +131,7 @@ fn clusterWith(f: Features, relocated: bool): Cluster {
   if hasReplica(f) {
     cluster.cib.constraints := append(
       cluster.cib.constraints,
-      Unowned(ticket with { resource: size(cluster.cib.resources) - 1, role: 0 })
+      Unowned(ticket with { resource: size(cluster.cib.resources) - 1, role: unknown })
     )
   }
   if f.ticket == "opposite role" {

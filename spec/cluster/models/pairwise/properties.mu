@@ -2,6 +2,7 @@
 /// early. The sixth guarantee is left out, because no promotion score is transient here.
 
 use policy/cib: Cib
+use policy/ocf: taskDemote, taskMigrateTo, taskNotify, taskPromote, taskReloadAgent, taskStart, taskStop
 use policy/state: promoted
 use cluster/controller: Controller
 use cluster/disruptions: NoNeedlessDisruption
@@ -37,7 +38,7 @@ monitor Restraint {
   }
   on AgentFailed(machine, job) at node {
     noteEvent()
-    if job.task == "promote" { attempts[machine] := (get(attempts, machine) ?? 0) + 1 }
+    if job.task == taskPromote { attempts[machine] := (get(attempts, machine) ?? 0) + 1 }
   }
   routine noteEvent() {
     notifications := 0
@@ -46,19 +47,19 @@ monitor Restraint {
   }
 
   on AgentBegan(machine, job, healthy) at node {
-    notifications := if job.task == "notify" then notifications + 1 else 0
+    notifications := if job.task == taskNotify then notifications + 1 else 0
     assert makesProgress: notifications <= 24
-    assert staysLive: job.task != "start" or job.name not in stops ?? {}
-    if stops is Some(names) and job.task == "stop" { stops := Some(names + { job.name }) }
+    assert staysLive: job.task != taskStart or job.name not in stops ?? {}
+    if stops is Some(names) and job.task == taskStop { stops := Some(names + { job.name }) }
     when job.name == "web" else "it is another resource"
-    if job.task == "migrate_to" { stops := Some({}) }
+    if job.task == taskMigrateTo { stops := Some({}) }
     if isProbe(job) { noteEvent() }
-    if job.task in { "start", "promote" } {
+    if job.task in { taskStart, taskPromote } {
       activated[job.task] := (get(activated, job.task) ?? {}) + { machine }
     }
-    let undone = get({ "stop": "start", "demote": "promote" }, job.task) ?? ""
+    let undone = get({ taskStop: taskStart, taskDemote: taskPromote }, job.task) ?? ""
     assert comesToRest: not healthy or machine not in get(activated, undone) ?? {}
-    assert backsOff: job.task != "promote" or get(attempts, machine) ?? 0 < 2
+    assert backsOff: job.task != taskPromote or get(attempts, machine) ?? 0 < 2
   }
 }
 
@@ -67,9 +68,9 @@ fn hasWorkLeft(n: Controller): bool {
   let tasks = [taskOf(s) for _, s in planTransition(n.planInput with { pausedPromotions: {} }).steps]
   let count = {
     task: size([t for t in tasks where t == task])
-    for task in ["start", "stop", "promote", "demote", "reload-agent"]
+    for task in [taskStart, taskStop, taskPromote, taskDemote, taskReloadAgent]
   }
-  return count["start"] > count["stop"] or count["promote"] > count["demote"] or count["reload-agent"] > 0
+  return count[taskStart] > count[taskStop] or count[taskPromote] > count[taskDemote] or count[taskReloadAgent] > 0
 }
 
 /// The return of the other node would hide that a lone member has left work undone.

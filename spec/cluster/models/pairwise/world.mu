@@ -6,6 +6,8 @@
 /// transition. The errands then end, and once the cluster is at rest, the network heals and the lost nodes return.
 
 use policy/dates: LocalTime
+use policy/ocf: exitError, exitNotRunning, exitOk, exitPromoted, statusDone, taskDemote, taskExpect, taskMigrateFrom,
+  taskMigrateTo, taskMonitor, taskNotify, taskPromote, taskReloadAgent, taskStart, taskStop
 use policy/state: promoted, started, stopped
 use totem/types: Regular
 use cluster/cleanup: CleanupRequest
@@ -50,7 +52,7 @@ signal AgentBegan(machine: Node, job: Job, healthy: bool)
 signal AgentFailed(machine: Node, job: Job)
 
 fn monitorCode(active: map<text, ActiveCopy>, name: text): int =
-  if name not in active then 7 else if active[name].role == promoted then 8 else 0
+  if name not in active then exitNotRunning else if active[name].role == promoted then exitPromoted else exitOk
 fn otherThan(node: Node): Node = if node == 1 then 2 else 1
 
 machine Director {
@@ -207,13 +209,13 @@ machine Director {
       healthy: node not in ailing and (config.features.onFail != "ignore" or scarred == {})
     )
     let role = roleOn(node, job.name)
-    if job.task == "start" and role == stopped { setRole(node, job.name, started, definition) }
-    if job.task == "promote" and role == started {
+    if job.task == taskStart and role == stopped { setRole(node, job.name, started, definition) }
+    if job.task == taskPromote and role == started {
       setRole(node, job.name, promoted, machines[node][job.name].definition)
     }
   }
 
-  fn isFaulty(node: Node): bool = node == 1 or config.features.everywhere or config.features.failing == "migrate_from"
+  fn isFaulty(node: Node): bool = node == 1 or config.features.everywhere or config.features.failing == taskMigrateFrom
 
   routine end(run: AgentRun) {
     agents := agents - { run }
@@ -224,14 +226,14 @@ machine Director {
         and failuresLeft > 0
         and isFaulty(node)
         and config.features.failing == (if isProbe(job) then "probe" else job.task)
-    var code = 1
+    var code = exitError
     // A migration that fails has still moved the resource.
-    if not fails or job.task == "migrate_to" { code := perform(run) }
+    if not fails or job.task == taskMigrateTo { code := perform(run) }
     if fails {
       failuresLeft := failuresLeft - 1
-      code := 1
+      code := exitError
     }
-    if job.task != "notify" and (fails or code != 0 and not isProbe(job)) { fail(node, job) }
+    if job.task != taskNotify and (fails or code != exitOk and not isProbe(job)) { fail(node, job) }
     if node in admitted { send AgentEnded(job, code: code, active: machines[node]) to node }
   }
 
@@ -239,16 +241,16 @@ machine Director {
     let node = run.node
     let name = run.job.name
     let task = run.job.task
-    if task in { "monitor", "notify" } {
-      return if task == "notify" then 0 else monitorCode(machines[node], name)
+    if task in { taskMonitor, taskNotify } {
+      return if task == taskNotify then exitOk else monitorCode(machines[node], name)
     }
-    if task != "stop" and name not in machines[node] { return 7 }
+    if task != taskStop and name not in machines[node] { return exitNotRunning }
     match task {
-      "stop" => setRole(node, name, stopped, "")
-      "demote" => setRole(node, name, started, machines[node][name].definition)
-      "reload-agent" => machines[node][name].definition := run.definition
-      "migrate_to" => {
-        if otherThan(node) not in admitted { return 1 }
+      t where t == taskStop => setRole(node, name, stopped, "")
+      t where t == taskDemote => setRole(node, name, started, machines[node][name].definition)
+      t where t == taskReloadAgent => machines[node][name].definition := run.definition
+      t where t == taskMigrateTo => {
+        if otherThan(node) not in admitted { return exitError }
         let definition = machines[node][name].definition
         setRole(node, name, stopped, "")
         setRole(otherThan(node), name, started, definition)
@@ -257,13 +259,13 @@ machine Director {
         ) {
           emit ConditionChanged(machine: n, instance: Instance(name: name, number: None), condition: None)
         }
-        return 0
+        return exitOk
       }
       _ => ignore "the role was taken when the agent began"
     }
-    if name == "web" and task in { "stop", "start" } { ailing := ailing - { node } }
+    if name == "web" and task in { taskStop, taskStart } { ailing := ailing - { node } }
     if name != "web" or node not in ailing { reportCondition(node, name) }
-    return 0
+    return exitOk
   }
 
   routine fail(node: Node, job: Job) {
@@ -317,7 +319,7 @@ machine DirectedHost {
     active := copies
     now := time
     if lastMonitor is Some(job) {
-      emit Finished(job, ending: AgentResult(status: 0, code: monitorCode(active, job.name), at: now))
+      emit Finished(job, ending: AgentResult(status: statusDone, code: monitorCode(active, job.name), at: now))
     }
     emit ReadClock
   }
@@ -352,13 +354,17 @@ machine DirectedHost {
   on ReadClock { emit ClockRead(reading: LocalTime(utc: now, offset: 0)) }
 
   on RunAgent(job) {
-    if job.name == "web" and job.task != "notify" {
+    if job.name == "web" and job.task != taskNotify {
       lastMonitor := if job.interval > 0 then Some(job) else None
     }
-    if job.interval > 0 or job.task == "expect" {
+    if job.interval > 0 or job.task == taskExpect {
       emit AgentExited(
         job,
-        ending: AgentResult(status: 0, code: if job.interval > 0 then monitorCode(active, job.name) else 0, at: now)
+        ending: AgentResult(
+          status: statusDone,
+          code: if job.interval > 0 then monitorCode(active, job.name) else exitOk,
+          at: now
+        )
       )
     } else {
       send AgentCalled(job, definition: if job.name == "web" then planned else "") to 3
@@ -366,7 +372,7 @@ machine DirectedHost {
   }
   on AgentEnded(job, code, active: copies) {
     active := copies
-    emit AgentExited(job, ending: AgentResult(status: 0, code: code, at: now))
+    emit AgentExited(job, ending: AgentResult(status: statusDone, code: code, at: now))
   }
 
   on FencingNeeded(requests) { reportFencing(requests != {}) }

@@ -1,0 +1,121 @@
+// Written by `npm run gen` from spec/cluster/history-entries.mu. Do not edit.
+
+import { among, given, last, size } from '../../src/core/ops.ts'
+import { List, setOf } from '../../src/core/value.ts'
+import type { Outcome } from '../policy/cib.ts'
+import {
+  effectiveExitCode,
+  exitNotInstalled,
+  exitNotRunning,
+  exitOk,
+  exitPromoted,
+  showsHealthy,
+  statusCancelled,
+  statusDone,
+  statusNotInstalled,
+  statusPending,
+  statusUnknown,
+  taskAsyncmon,
+  taskCompare,
+  taskDemote,
+  taskExpect,
+  taskMonitor,
+  taskNotify,
+  taskReloadAgent,
+  taskStart,
+  taskStop,
+} from '../policy/ocf.ts'
+
+/** Reads the entries of one operation history. `cluster/outcomes` describes and writes them. */
+
+/** spec/cluster/history-entries.mu:8 */
+export function isFailure(task: string, interval: number, expected: number, status: number, given2: number): boolean {
+  const code = effectiveExitCode(given2)
+  const answered = task === taskMonitor &&
+    interval === 0 &&
+    (code === exitOk || code === exitNotRunning || code === exitPromoted)
+  return status !== statusDone || code !== expected && !answered
+}
+
+/** Whether an entry shows a failure, as `failed` does for a result. (spec/cluster/history-entries.mu:16) */
+export function showsFailure(o: Outcome): boolean {
+  return !among<number>(o.status, statusUnknown, statusPending, statusCancelled) &&
+    isFailure(o.task, o.interval, o.expected, o.status, o.code)
+}
+
+/**
+ * Whether a task is an action in the sense above, if it is not recurring. The others leave the role as it is.
+ * (spec/cluster/history-entries.mu:21)
+ */
+export function isAction(task: string): boolean {
+  return !among<string>(task, taskNotify, taskReloadAgent, taskCompare, taskAsyncmon, taskExpect)
+}
+
+/** spec/cluster/history-entries.mu:23 */
+export function isActionEntry(o: Outcome): boolean {
+  return o.interval === 0 && !o.latest && isAction(o.task)
+}
+
+/** spec/cluster/history-entries.mu:25 */
+export function isMonitorEntry(o: Outcome): boolean {
+  return o.interval > 0 && !o.latest
+}
+
+/** spec/cluster/history-entries.mu:27 */
+export function lastAction(entries: List<Outcome>): Outcome | null {
+  return last(new List<Outcome>(entries.items.filter(o => isActionEntry(o) && o.status !== statusPending)))
+}
+
+/**
+ * Whether a recurring monitor has found the resource running, as after a start by hand.
+ * (spec/cluster/history-entries.mu:31)
+ */
+export function isSeenRunning(entries: List<Outcome>): boolean {
+  return entries.items.some(o => isMonitorEntry(o) && o.status === statusDone && showsHealthy(o.code))
+}
+
+/**
+ * Whether the resource is running. A pending or failed stop counts as running, and a pending start does not.
+ * (spec/cluster/history-entries.mu:35)
+ */
+export function runs(entries: List<Outcome>): boolean {
+  return isSeenRunning(entries) ||
+    given(
+      last(
+        new List<Outcome>(
+          entries.items.filter(o => isActionEntry(o) && (o.status !== statusPending || o.task !== taskMonitor)),
+        ),
+      ),
+      it =>
+        it === null
+          ? false
+          : it.status !== statusDone
+              ? it.task !== taskMonitor && it.task !== taskStart
+              : it.task === taskMonitor ? showsHealthy(it.code) : it.task !== taskStop || it.code !== exitOk,
+    )
+}
+
+/**
+ * Whether the resource is running, or a failed or pending action may have left it running.
+ * (spec/cluster/history-entries.mu:48)
+ */
+export function mayRun(entries: List<Outcome>): boolean {
+  return isSeenRunning(entries) ||
+    given(
+      last(new List<Outcome>(entries.items.filter(o => isActionEntry(o)))),
+      it =>
+        it === null
+          ? size(entries) !== 0
+          : it.status !== statusNotInstalled &&
+              !(it.status === statusDone &&
+                (it.task === taskStop && it.code === exitOk ||
+                  it.task === taskMonitor && among<number>(it.code, exitNotInstalled, exitNotRunning))),
+    )
+}
+
+/** Whether the last action is a failed demotion. (spec/cluster/history-entries.mu:64) */
+export function mayStillBePromoted(entries: List<Outcome>): boolean {
+  const o = lastAction(entries)
+  if (o !== null) return o.task === taskDemote && showsFailure(o)
+  return false
+}
