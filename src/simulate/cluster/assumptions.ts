@@ -59,7 +59,8 @@ export function watchAssumptions(world: World): Assumptions {
       return signal => {
         const { granted = true, validFor } = signal as WriteTicket
         const end = now() + validFor / machine.rate
-        leaseEnds.set(machine.site, granted ? end : Math.min(now(), leaseEnds.get(machine.site) ?? 0))
+        // A member that resumes after its lease may ask for a drain with no time left, which extends nothing.
+        leaseEnds.set(machine.site, granted && validFor > 0 ? end : Math.min(now(), leaseEnds.get(machine.site) ?? 0))
       }
     },
     started: ({ machine, unit }) => (unit === 'node' ? disrupt(machine) : handedOver.delete(machine)),
