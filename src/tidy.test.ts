@@ -346,9 +346,9 @@ describe('the pages', () => {
     expect(wrong.map(({ page, to }) => `${page}: ${to}`)).toEqual([])
   })
 
-  test('of the manual are at most 40, besides the changelog', () => {
+  test('of the manual are at most 41, besides the changelog', () => {
     const manual = [...pages.keys()].filter(name => name.startsWith('src/docs/') && name !== 'src/docs/changelog.md')
-    expect(manual.length).toBeLessThanOrEqual(40)
+    expect(manual.length).toBeLessThanOrEqual(41)
   })
 
   test('that the source names exist', () => {

@@ -754,7 +754,7 @@ export const Attributes: Machine<AttributesConfig, AttributesState, {
   kind: 'machine',
   name: 'Attributes',
   module: 'cluster/attributes',
-  hash: 'e06be0c92e79a4dcefd451269e4b7c12679da59d3df637f13d202055cc5e7149',
+  hash: 'cad9cc55f696cb48613744cd441589e70ddcdc4f1456b80439d6fb87f6db9cb1',
   config: settings.fields,
   phases: ['Suspended', 'Collecting', 'Sharing'],
   state: rules.state,

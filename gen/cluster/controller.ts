@@ -313,8 +313,14 @@ import {
   withPredecessors,
   withSuccessors,
 } from '../cluster/steps.ts'
-import { isVacated, mayRunWithoutTicket, underDeadman, withoutTicket } from '../cluster/ticket-loss.ts'
-import { gateProtocol, identityProtocol, protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
+import { isVacated, mayHave, mayRunWithoutTicket, underDeadman, withoutTicket } from '../cluster/ticket-loss.ts'
+import {
+  deadManProtocol,
+  gateProtocol,
+  identityProtocol,
+  protocolVersion,
+  unfencingProtocol,
+} from '../cluster/versions.ts'
 import type { Cib, History, Outcome } from '../policy/cib.ts'
 import { type LocalTime, LocalTimeShape } from '../policy/dates.ts'
 import {
@@ -496,6 +502,7 @@ const PlanInput$ = maker<PlanInput>(
   'startingUp',
   'hasLeftovers',
   'unfencingFailed',
+  'deadManFailed',
   'rebooting',
   'inGracePeriod',
   'doubted',
@@ -626,6 +633,10 @@ export interface ControllerState {
   readonly barred: SortedSet<string>
   /** An attempt to unfence a node has failed on this ring. */
   readonly unfencingFailed: boolean
+  /**
+   * An attempt to fence has failed after the loss of a ticket with `loss-policy=fence`, and fencing has been needed ever since.
+   */
+  readonly deadManFailed: boolean
   /** The requests last passed to the fence scheduler, by target. */
   readonly fencing: SortedMap<NodeId, Request>
   /** For each ticket that was revoked or put on standby, whether its dependent resources have stopped. */
@@ -720,6 +731,7 @@ function fresh({ config, self }: ControllerGiven): ControllerState {
     delays: emptyMap<number, number>(),
     barred: emptySet<string>(),
     unfencingFailed: false,
+    deadManFailed: false,
     fencing: emptyMap<NodeId, Request>(),
     vacant: emptyMap<string, boolean>(),
     remotes: emptyMap<number, NodeId>(),
@@ -780,6 +792,7 @@ function copy(state: ControllerState): Open<ControllerState> {
     delays: state.delays,
     barred: state.barred,
     unfencingFailed: state.unfencingFailed,
+    deadManFailed: state.deadManFailed,
     fencing: state.fencing,
     vacant: state.vacant,
     remotes: state.remotes,
@@ -863,6 +876,10 @@ function settle(state: Open<ControllerState>, first: ControllerState): boolean {
   }
   if (phase !== 'Acting' && !same(state.unfencingFailed, first.unfencingFailed)) {
     state.unfencingFailed = first.unfencingFailed
+    settled = true
+  }
+  if (phase !== 'Acting' && !same(state.deadManFailed, first.deadManFailed)) {
+    state.deadManFailed = first.deadManFailed
     settled = true
   }
   if (phase !== 'Acting' && !same(state.fencing, first.fencing)) {
@@ -1003,23 +1020,23 @@ function react(name: string, phase: ControllerPhase): Reaction<ControllerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/controller.mu:203 */
+/** spec/cluster/controller.mu:205 */
 function onStart(x: ControllerWork): void {
   const { config } = x
   x.emit(FirstCib$({ kind: 'FirstCib', cluster: config.initial }))
 }
 
-/** spec/cluster/controller.mu:204 */
+/** spec/cluster/controller.mu:206 */
 function onInherited(x: ControllerWork, { probes, sameBoot }: Inherited): void {
   const { state } = x
-  state.inherited = x.wrote(224, probes)
-  state.survived = x.wrote(225, sameBoot)
+  state.inherited = x.wrote(226, probes)
+  state.survived = x.wrote(227, sameBoot)
 }
 
-/** spec/cluster/controller.mu:208 */
+/** spec/cluster/controller.mu:210 */
 function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
   const { state } = x
-  state.replica = x.wrote(226, alter(state.replica, { cluster }))
+  state.replica = x.wrote(228, alter(state.replica, { cluster }))
 }
 
 /**
@@ -1029,15 +1046,15 @@ function onLoaded(x: ControllerWork, { cluster }: Loaded): void {
 function onTransitional(x: ControllerWork): void {
   const { state } = x
   suspend(x)
-  state.members = x.wrote(227, emptySet<NodeId>())
+  state.members = x.wrote(229, emptySet<NodeId>())
 }
 
 /** spec/cluster/controller/status-exchange.mu:30 */
 function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular): void {
   const { state } = x
   suspend(x)
-  state.ring = x.wrote(228, installed)
-  state.members = x.wrote(229, all)
+  state.ring = x.wrote(230, installed)
+  state.members = x.wrote(231, all)
 }
 
 /**
@@ -1048,7 +1065,7 @@ function onRegular(x: ControllerWork, { ring: installed, members: all }: Regular
 function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): void {
   const { state } = x
   state.doubted = x.wrote(
-    230,
+    232,
     union(union(state.doubted, migratable(state.replica.cluster.cib)), migratable(cluster.cib)),
   )
   configureOfController(
@@ -1056,7 +1073,7 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
     cluster,
     union(union(changed, datedParameters(state.replica.cluster.cib)), datedParameters(cluster.cib)),
   )
-  if (x.asked(231, size(satellitesOf(cluster)) === 0)) {
+  if (x.asked(233, size(satellitesOf(cluster)) === 0)) {
     sendStatusReport(x)
   }
 }
@@ -1064,15 +1081,15 @@ function onSynchronized(x: ControllerWork, { cluster, changed }: Synchronized): 
 /** spec/cluster/controller/status-exchange.mu:53 */
 function onStateSetAside(x: ControllerWork, { established }: StateSetAside): void {
   const { state } = x
-  if (x.asked(232, !established)) {
-    state.seen = x.wrote(233, emptyMap<NodeId, number>())
+  if (x.asked(234, !established)) {
+    state.seen = x.wrote(235, emptyMap<NodeId, number>())
   }
 }
 
 /** spec/cluster/controller/status-exchange.mu:57 */
 function onResetUnproven(x: ControllerWork): void {
   const { state } = x
-  state.resetUnproven = x.wrote(234, true)
+  state.resetUnproven = x.wrote(236, true)
 }
 
 /** spec/cluster/controller/status-exchange.mu:59 */
@@ -1083,9 +1100,9 @@ function onAllKnowSatellites(x: ControllerWork): void {
 /** spec/cluster/controller/status-exchange.mu:137 */
 function onQuorumChanged(x: ControllerWork, { quorate: now }: QuorumChanged): void {
   const { self, state } = x
-  if (!x.asked(235, now !== state.quorate)) return x.refuse(235) // the value is unchanged
-  state.quorate = x.wrote(236, now)
-  if (x.asked(237, has(keysOf(state.reports), self))) {
+  if (!x.asked(237, now !== state.quorate)) return x.refuse(237) // the value is unchanged
+  state.quorate = x.wrote(238, now)
+  if (x.asked(239, has(keysOf(state.reports), self))) {
     x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now }) }))
   }
 }
@@ -1095,27 +1112,27 @@ function onEnough(x: ControllerWork): void {
   const { self, state } = x
   // only the member with the lowest id sends this
   if (!x.asked(
-    238,
+    240,
     self === min(state.members, 'spec/cluster/controller/status-exchange.mu:204:18'),
-  )) return x.refuse(238)
+  )) return x.refuse(240)
   x.emit(Announce$({ kind: 'Announce', word: Enough$({ kind: 'Enough' }) }))
 }
 
 /**
  * Collects the reports. An event that a member sends after its report, but before the last report arrives, is added to that report.
- * (spec/cluster/controller.mu:213)
+ * (spec/cluster/controller.mu:215)
  */
 function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'Brings') {
       const { ring: theirs, report } = msg
-      if (x.asked(239, same(theirs, state.ring) && has(state.members, from2))) {
-        state.reports = x.wrote(240, put(state.reports, from2, report))
-        if (x.asked(241, from2 === self && report.quorate !== state.quorate)) {
+      if (x.asked(241, same(theirs, state.ring) && has(state.members, from2))) {
+        state.reports = x.wrote(242, put(state.reports, from2, report))
+        if (x.asked(243, from2 === self && report.quorate !== state.quorate)) {
           x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: state.quorate }) }))
         }
-        if (x.asked(242, subset(state.members, keysOf(state.reports)))) {
+        if (x.asked(244, subset(state.members, keysOf(state.reports)))) {
           buildStatus(x)
         }
         break matched
@@ -1123,45 +1140,45 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'CarriedOver') {
       const { ring: theirs2, carryover } = msg
-      if (x.asked(243, same(theirs2, state.ring))) {
-        state.carried = x.wrote(244, put(state.carried, from2, carryover))
+      if (x.asked(245, same(theirs2, state.ring))) {
+        state.carried = x.wrote(246, put(state.carried, from2, carryover))
         break matched
       }
     }
     if (msg.kind === 'NeverQuorate') {
       const { ring: theirs3 } = msg
-      if (x.asked(245, same(theirs3, state.ring))) {
-        state.neverQuorate = x.wrote(246, union(state.neverQuorate, setOf<NodeId>([from2])))
+      if (x.asked(247, same(theirs3, state.ring))) {
+        state.neverQuorate = x.wrote(248, union(state.neverQuorate, setOf<NodeId>([from2])))
         break matched
       }
     }
     if (msg.kind === 'InDoubt') {
       const { ring: theirs4, resources } = msg
-      if (x.asked(247, same(theirs4, state.ring))) {
-        state.doubts = x.wrote(248, union(state.doubts, resources))
+      if (x.asked(249, same(theirs4, state.ring))) {
+        state.doubts = x.wrote(250, union(state.doubts, resources))
         break matched
       }
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(249, has(keysOf(state.reports), from2))) {
+      if (x.asked(251, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          250,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '223:53'), { quorate: now })),
+          252,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '225:53'), { quorate: now })),
         )
         break matched
       }
     }
     if (msg.kind === 'Ran') {
       const { job, ending } = msg
-      if (x.asked(251, has(keysOf(state.reports), from2))) {
+      if (x.asked(253, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          252,
+          254,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '224:67'), {
-              own: afterResult(x, valueAt(state.reports, from2, '225:9').own, job, ending),
+            alter(valueAt(state.reports, from2, '226:67'), {
+              own: afterResult(x, valueAt(state.reports, from2, '227:9').own, job, ending),
             }),
           ),
         )
@@ -1170,18 +1187,18 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(253, done2 && has(keysOf(state.reports), from2))) {
+      if (x.asked(255, done2 && has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          254,
+          256,
           put(
             state.reports,
             from2,
-            alter(valueAt(state.reports, from2, '230:9'), {
+            alter(valueAt(state.reports, from2, '232:9'), {
               absences: put(
-                valueAt(state.reports, from2, '230:9').absences,
+                valueAt(state.reports, from2, '232:9').absences,
                 node,
                 Absence$({
-                  seq: get(valueAt(state.reports, from2, '230:58').seen, node) ?? 0,
+                  seq: get(valueAt(state.reports, from2, '232:58').seen, node) ?? 0,
                   clean: true,
                   active: List.of<History>(),
                 }),
@@ -1189,23 +1206,23 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
             }),
           ),
         )
-        if (x.asked(255, from2 === self)) {
-          state.fenced = x.wrote(256, without(state.fenced, setOf<NodeId>([node])))
+        if (x.asked(257, from2 === self)) {
+          state.fenced = x.wrote(258, without(state.fenced, setOf<NodeId>([node])))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
       const { ring: theirs5, node: node2 } = msg
-      if (x.asked(257, same(theirs5, state.ring))) {
+      if (x.asked(259, same(theirs5, state.ring))) {
         answerReboot(x, node2, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs6, fencer } = msg
-      if (x.asked(258, same(theirs6, state.ring))) {
-        if (x.asked(259, fencer === self)) {
+      if (x.asked(260, same(theirs6, state.ring))) {
+        if (x.asked(261, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
@@ -1213,7 +1230,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
     }
     if (msg.kind === 'RebootOver') {
       const { node: node3 } = msg
-      if (x.asked(260, has(keysOf(state.reports), from2))) {
+      if (x.asked(262, has(keysOf(state.reports), from2))) {
         endReboot(x, node3, from2)
         break matched
       }
@@ -1232,7 +1249,7 @@ function onAnnouncedInWaiting(x: ControllerWork, { word: msg, from: from2 }: Ann
 
 /**
  * Applies a delivered event. All members apply the same events in the same order.
- * (spec/cluster/controller.mu:244)
+ * (spec/cluster/controller.mu:246)
  */
 function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
@@ -1244,21 +1261,29 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(261, done2)) {
+      if (x.asked(263, done2)) {
         recordFenced(x, node)
         break matched
       }
     }
-    if (msg.kind === 'Unfenced') {
-      const { node: node2, done: done3 } = msg
-      if (x.asked(262, done3)) {
-        recordUnfenced(x, node2)
+    if (msg.kind === 'Fenced') {
+      const { node: node2 } = msg
+      if (x.asked(264, holdsUpDeadMan(x, node2))) {
+        state.deadManFailed = x.wrote(265, true)
+        abortTransition(x, 'the resources of a lost ticket cannot wait for the fencing')
         break matched
       }
     }
     if (msg.kind === 'Unfenced') {
-      if (x.asked(263, !state.unfencingFailed)) {
-        state.unfencingFailed = x.wrote(264, true)
+      const { node: node3, done: done3 } = msg
+      if (x.asked(266, done3)) {
+        recordUnfenced(x, node3)
+        break matched
+      }
+    }
+    if (msg.kind === 'Unfenced') {
+      if (x.asked(267, !state.unfencingFailed)) {
+        state.unfencingFailed = x.wrote(268, true)
         abortTransition(x, 'the actions that wait for probes behind an unfencing must not wait for ever')
         break matched
       }
@@ -1270,49 +1295,49 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'HasQuorum') {
       const { now } = msg
-      if (x.asked(265, has(keysOf(state.reports), from2))) {
+      if (x.asked(269, has(keysOf(state.reports), from2))) {
         state.reports = x.wrote(
-          266,
-          put(state.reports, from2, alter(valueAt(state.reports, from2, '255:9'), { quorate: now })),
+          270,
+          put(state.reports, from2, alter(valueAt(state.reports, from2, '261:9'), { quorate: now })),
         )
         updateQuorum(x)
         break matched
       }
     }
     if (msg.kind === 'RebootReported') {
-      const { ring: theirs, node: node3 } = msg
-      if (x.asked(267, same(theirs, state.ring))) {
-        answerReboot(x, node3, from2)
+      const { ring: theirs, node: node4 } = msg
+      if (x.asked(271, same(theirs, state.ring))) {
+        answerReboot(x, node4, from2)
         break matched
       }
     }
     if (msg.kind === 'StillRunning') {
       const { ring: theirs2, fencer } = msg
-      if (x.asked(268, same(theirs2, state.ring))) {
-        if (x.asked(269, fencer === self)) {
+      if (x.asked(272, same(theirs2, state.ring))) {
+        if (x.asked(273, fencer === self)) {
           x.emit(TargetRuns$({ kind: 'TargetRuns', node: from2 }))
         }
         break matched
       }
     }
     if (msg.kind === 'RebootOver') {
-      const { node: node4 } = msg
-      if (x.asked(270, has(keysOf(state.reports), from2))) {
-        endReboot(x, node4, from2)
+      const { node: node5 } = msg
+      if (x.asked(274, has(keysOf(state.reports), from2))) {
+        endReboot(x, node5, from2)
         break matched
       }
     }
     if (msg.kind === 'Ticks') {
       const { now: now2 } = msg
       if (x.asked(
-        271,
+        275,
         size(state.index.flying) === 0 && isRecheckDue(state.replica.cluster.cib, now2) || isExpiryDue(x, now2),
       )) {
         abortTransition(x, 'time has advanced')
-        state.pausedPromotions = x.wrote(272, emptyMap<string, SortedSet<NodeId>>())
+        state.pausedPromotions = x.wrote(276, emptyMap<string, SortedSet<NodeId>>())
       }
       state.replica = x.wrote(
-        273,
+        277,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { now: now2 }) }),
         }),
@@ -1321,7 +1346,7 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'TimeReached') {
       const { ring: theirs3, reading } = msg
-      if (x.asked(274, same(theirs3, state.ring))) {
+      if (x.asked(278, same(theirs3, state.ring))) {
         reachTime(x, reading)
         break matched
       }
@@ -1332,21 +1357,21 @@ function onAnnouncedInActing(x: ControllerWork, { word: msg, from: from2 }: Anno
     }
     if (msg.kind === 'PlanDigest') {
       const { ring: theirs4, digest } = msg
-      if (x.asked(275, same(theirs4, state.ring))) {
+      if (x.asked(279, same(theirs4, state.ring))) {
         compareDigest(x, from2, digest)
         return
         break matched
       }
     }
     if (msg.kind === 'Proposal') {
-      const { node: node5, job: job2 } = msg
-      takeProposal(x, node5, job2)
+      const { node: node6, job: job2 } = msg
+      takeProposal(x, node6, job2)
       return
       break matched
     }
     if (msg.kind === 'Enough') {
-      state.waits = x.wrote(276, false)
-      state.fresh = x.wrote(277, false)
+      state.waits = x.wrote(280, false)
+      state.fresh = x.wrote(281, false)
       break matched
     }
     {
@@ -1365,12 +1390,12 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
   const { state } = x
   // the result of the recurring operation is unchanged
   if (!x.asked(
-    278,
+    282,
     job.interval === 0 ||
       mustRecord(state.own, job, ending) ||
       isNewFailure(state.own, job, ending) && awaitsStop(x, job),
-  )) return x.refuse(278)
-  state.own = x.wrote(279, afterResult(x, state.own, job, ending))
+  )) return x.refuse(282)
+  state.own = x.wrote(283, afterResult(x, state.own, job, ending))
   x.emit(Announce$({ kind: 'Announce', word: Ran$({ kind: 'Ran', job, ending }) }))
 }
 
@@ -1380,46 +1405,46 @@ function onFinished(x: ControllerWork, { job, ending }: Finished): void {
  */
 function onFencingOver(x: ControllerWork, { node, action, done: done2 }: FencingOver): void {
   const { state } = x
-  if (x.asked(280, done2 && action !== 'on')) {
-    state.fenced = x.wrote(281, union(state.fenced, setOf<NodeId>([node])))
+  if (x.asked(284, done2 && action !== 'on')) {
+    state.fenced = x.wrote(285, union(state.fenced, setOf<NodeId>([node])))
   }
 }
 
 /** spec/cluster/controller/reboots.mu:11 */
 function onRebootBegan(x: ControllerWork, { node }: RebootBegan): void {
   const { state } = x
-  state.rebooting = x.wrote(282, put(state.rebooting, node, state.ring.seq))
+  state.rebooting = x.wrote(286, put(state.rebooting, node, state.ring.seq))
 }
 
 /** spec/cluster/controller/reboots.mu:12 */
 function onSwitchedOffLate(x: ControllerWork, { node }: SwitchedOffLate): void {
   const { state } = x
   // no reboot of a member awaits confirmation
-  if (!x.asked(283, has(state.rebooting, node) && has(state.members, node))) return x.refuse(283)
+  if (!x.asked(287, has(state.rebooting, node) && has(state.members, node))) return x.refuse(287)
   x.emit(Announce$({ kind: 'Announce', word: RebootReported$({ kind: 'RebootReported', ring: state.ring, node }) }))
 }
 
 /** spec/cluster/controller/reboots.mu:16 */
 function onRebootSettled(x: ControllerWork, { node }: RebootSettled): void {
   const { state } = x
-  if (x.asked(284, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
+  if (x.asked(288, (get(state.rebooting, node) ?? state.ring.seq) < state.ring.seq && has(state.members, node))) {
     x.emit(Announce$({ kind: 'Announce', word: RebootOver$({ kind: 'RebootOver', node }) }))
   }
-  state.rebooting = x.wrote(285, dropKeys(state.rebooting, setOf<NodeId>([node])))
+  state.rebooting = x.wrote(289, dropKeys(state.rebooting, setOf<NodeId>([node])))
 }
 
 /**
  * Multicasts the time, so that all members expire failures at the same point of the order.
- * (spec/cluster/controller.mu:301)
+ * (spec/cluster/controller.mu:307)
  */
 function onClock(x: ControllerWork, { now }: Clock): void {
   const { self, state } = x
   // only the member with the lowest id sends this
-  if (!x.asked(286, size(state.members) !== 0 && self === min(state.members, '302:36'))) return x.refuse(286)
+  if (!x.asked(290, size(state.members) !== 0 && self === min(state.members, '308:36'))) return x.refuse(290)
   x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now }) }))
 }
 
-/** spec/cluster/controller.mu:305 */
+/** spec/cluster/controller.mu:311 */
 function onShareNodelist(x: ControllerWork, { snapshot }: ShareNodelist): void {
   x.emit(Announce$({ kind: 'Announce', word: Lists$({ kind: 'Lists', snapshot }) }))
 }
@@ -1439,7 +1464,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'FailResource') {
       const { resource, node } = order
-      if (x.asked(287, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
+      if (x.asked(291, has(keysOf(keepKeys(state.replica.cluster.hosts, online(x))), node))) {
         failResource(
           x,
           resource,
@@ -1450,21 +1475,21 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
     }
     if (order.kind === 'ConfirmFenced') {
       const { node: node2 } = order
-      if (x.asked(288, !has(online(x), node2))) {
+      if (x.asked(292, !has(online(x), node2))) {
         recordFenced(x, node2)
         break matched
       }
     }
     if (order.kind === 'Fence') {
       const { node: node3, action } = order
-      if (x.asked(289, has(keysOf(state.replica.cluster.hosts), node3))) {
+      if (x.asked(293, has(keysOf(state.replica.cluster.hosts), node3))) {
         orderFencing(x, node3, action, from2, false)
         break matched
       }
     }
     if (order.kind === 'FenceAtOnce') {
       const { node: node4, action: action2 } = order
-      if (x.asked(290, has(keysOf(state.replica.cluster.hosts), node4))) {
+      if (x.asked(294, has(keysOf(state.replica.cluster.hosts), node4))) {
         orderFencing(x, node4, action2, from2, true)
         break matched
       }
@@ -1484,7 +1509,7 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
       break matched
     }
   }
-  if (x.asked(291, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
+  if (x.asked(295, !(order.kind === 'SetTicket' || order.kind === 'LeaseTicket'))) {
     afterEvent(x)
   }
 }
@@ -1492,16 +1517,16 @@ function onObey(x: ControllerWork, { order, from: from2 }: Obey): void {
 /** spec/cluster/controller/requests.mu:84 */
 function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
   const { state } = x
-  if (x.asked(292, !same(tickets, state.replica.cluster.cib.tickets))) {
+  if (x.asked(296, !same(tickets, state.replica.cluster.cib.tickets))) {
     abortTransition(x, 'the tickets have changed')
   }
   state.replica = x.wrote(
-    293,
+    297,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, { cib: alter(state.replica.cluster.cib, { tickets }) }),
     }),
   )
-  if (x.asked(294, state.phase === 'Acting')) {
+  if (x.asked(298, state.phase === 'Acting')) {
     afterEvent(x)
   }
 }
@@ -1509,18 +1534,18 @@ function onTicketsAre(x: ControllerWork, { tickets }: TicketsAre): void {
 /** spec/cluster/controller/requests.mu:90 */
 function onAttributesAre(x: ControllerWork, { written }: AttributesAre): void {
   const { state } = x
-  if (!x.asked(295, !same(written, state.attributes))) return x.refuse(295) // nothing has changed
+  if (!x.asked(299, !same(written, state.attributes))) return x.refuse(299) // nothing has changed
   const before2 = state.attributes
-  state.attributes = x.wrote(296, written)
+  state.attributes = x.wrote(300, written)
   // the first transition on this ring will use them
-  if (!x.asked(297, state.phase === 'Acting')) return x.refuse(297)
+  if (!x.asked(301, state.phase === 'Acting')) return x.refuse(301)
   const completing = changesPromotionScores(before2, written)
     ? emptySet<number>()
     : state.stale
         ? state.restarting
         : restartsUnderWay(state.steps, hostsWithChanges(state.replica.cluster, before2, written))
   abortTransition(x, 'the transient attributes have changed')
-  state.restarting = x.wrote(298, completing)
+  state.restarting = x.wrote(302, completing)
   afterEvent(x)
 }
 
@@ -1539,7 +1564,7 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
   const { state } = x
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:48:13')
   state.replica = x.wrote(
-    299,
+    303,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1560,9 +1585,9 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
     ),
   )
   requestFencing(x, dropKeys(state.fencing, setOf<NodeId>([node])))
-  state.fenced = x.wrote(300, without(state.fenced, setOf<NodeId>([node])))
+  state.fenced = x.wrote(304, without(state.fenced, setOf<NodeId>([node])))
   x.emit(Reappeared$({ kind: 'Reappeared', node }))
-  state.held = x.wrote(301, true)
+  state.held = x.wrote(305, true)
   abortTransition(x, 'a satellite has reported its state')
 }
 
@@ -1573,13 +1598,13 @@ function onRemoteFound(x: ControllerWork, { node, own: theirs }: RemoteFound): v
 function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   const { state } = x
   // the satellite was removed from the CIB
-  if (!x.asked(302, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(302)
+  if (!x.asked(306, has(keysOf(state.replica.cluster.hosts), node))) return x.refuse(306)
   const h = valueAt(state.replica.cluster.hosts, node, 'spec/cluster/controller/satellites.mu:61:13')
-  if (x.asked(303, state.ringProtocol >= gateProtocol)) {
+  if (x.asked(307, state.ringProtocol >= gateProtocol)) {
     setHostHistory(x, h, withTransientValue(hostHistory(x, h), 'shutdown', null))
   }
   state.replica = x.wrote(
-    304,
+    308,
     alter(state.replica, {
       cluster: alter(state.replica.cluster, {
         cib: alter(state.replica.cluster.cib, {
@@ -1595,7 +1620,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
   )
   for (const ids of state.index.flying.values) {
     if (x.asked(
-      305,
+      309,
       hostOf(
         valueAt(
           state.steps,
@@ -1608,7 +1633,7 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
       finish(x, ids)
     }
   }
-  state.held = x.wrote(306, true)
+  state.held = x.wrote(310, true)
   abortTransition(x, 'a satellite was lost')
 }
 
@@ -1619,11 +1644,11 @@ function onRemoteLost(x: ControllerWork, { node }: RemoteLost): void {
 function onRemotesSeen(x: ControllerWork, { nodes }: RemotesSeen): void {
   const { state } = x
   state.seen = x.wrote(
-    307,
+    311,
     merge(state.seen, mapOf<NodeId, number>(nodes.items.map(n => [n, state.ring.seq] as const))),
   )
   state.asOf = x.wrote(
-    308,
+    312,
     merge(state.asOf, mapOf<NodeId, number>(nodes.items.map(n2 => [n2, state.ring.seq] as const))),
   )
 }
@@ -1647,19 +1672,19 @@ function onRemoteRetires(x: ControllerWork, { node }: RemoteRetires): void {
 function onProceed(x: ControllerWork, { without: without2 }: Proceed): void {
   const { state } = x
   // transitions are not suspended
-  if (!x.asked(309, state.held || !same(without2, state.unheard))) return x.refuse(309)
-  if (x.asked(310, !same(without2, state.unheard))) {
+  if (!x.asked(313, state.held || !same(without2, state.unheard))) return x.refuse(313)
+  if (x.asked(314, !same(without2, state.unheard))) {
     abortTransition(x, 'the satellites in their grace period have changed')
   }
-  state.held = x.wrote(311, false)
-  state.unheard = x.wrote(312, without2)
+  state.held = x.wrote(315, false)
+  state.unheard = x.wrote(316, without2)
   afterEvent(x)
 }
 
 /** spec/cluster/controller/shutdown.mu:16 */
 function onAsk(x: ControllerWork, { order }: Ask): void {
   const { config, state } = x
-  if (!x.asked(313, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(313) // the request is not a shutdown
+  if (!x.asked(317, same(order, Retire$({ kind: 'Retire' })))) return x.refuse(317) // the request is not a shutdown
   x.arm(
     escalation,
     delay(size(activeIn(state.own)) === 0 ? config.parting : patience(x), 'spec/cluster/controller/shutdown.mu:18:5'),
@@ -1672,7 +1697,7 @@ function onAsk(x: ControllerWork, { order }: Ask): void {
  */
 function onEscalation(x: ControllerWork): void {
   const { config, state } = x
-  if (x.asked(314, state.phase === 'Acting' && underWay(x))) {
+  if (x.asked(318, state.phase === 'Acting' && underWay(x))) {
     x.arm(escalation, config.parting)
   } else {
     x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
@@ -1685,7 +1710,7 @@ function onEscalation(x: ControllerWork): void {
  * (spec/cluster/controller/shutdown.mu:46)
  */
 function onAnswer(x: ControllerWork, { id }: Answer): void {
-  if (!x.asked(315, id === shutdownBarrierId)) return x.refuse(315) // the answer is for the runtime
+  if (!x.asked(319, id === shutdownBarrierId)) return x.refuse(319) // the answer is for the runtime
   x.cancel(escalation)
   x.emit(Drain$({ kind: 'Drain' }))
 }
@@ -1693,7 +1718,7 @@ function onAnswer(x: ControllerWork, { id }: Answer): void {
 /** spec/cluster/controller/time.mu:69 */
 function onNextReading(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(316, state.phase === 'Acting')) {
+  if (x.asked(320, state.phase === 'Acting')) {
     requestReading(x)
   }
 }
@@ -1702,12 +1727,12 @@ function onNextReading(x: ControllerWork): void {
 function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   const { self, state } = x
   // the ring has changed since the request
-  if (!x.asked(317, state.phase === 'Acting' && self === senior(x))) return x.refuse(317)
+  if (!x.asked(321, state.phase === 'Acting' && self === senior(x))) return x.refuse(321)
   const cib = state.replica.cluster.cib
   const now = timeAfter(state.time, reading)
   const dated = datedAt(state.locks, now.utc)
   if (x.asked(
-    318,
+    322,
     state.awaitingTime ||
       isOutdatedAt(cib, now) ||
       !same(dated, state.locks) ||
@@ -1715,15 +1740,15 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
   )) {
     x.emit(Announce$({ kind: 'Announce', word: TimeReached$({ kind: 'TimeReached', ring: state.ring, reading }) }))
   }
-  if (x.asked(319, isExpiryDue(x, reading.utc))) {
+  if (x.asked(323, isExpiryDue(x, reading.utc))) {
     x.emit(Announce$({ kind: 'Announce', word: Ticks$({ kind: 'Ticks', now: reading.utc }) }))
   }
   const expiring = only(setOf<number>([state.nextExpiry ?? 0]), t => t > reading.utc)
   // nothing depends on the time
   if (!x.asked(
-    320,
+    324,
     calendarOf(cib) !== null || size(expiriesOf(cib, dated)) !== 0 || size(expiring) !== 0,
-  )) return x.refuse(320)
+  )) return x.refuse(324)
   const upcoming = union(
     upcomingChanges(cib, now),
     setOf<number>(expiriesOf(cib, dated).values.filter(t2 => t2 > now.utc)),
@@ -1754,14 +1779,14 @@ function onClockRead(x: ControllerWork, { reading }: ClockRead): void {
 /** spec/cluster/controller/replanning.mu:41 */
 function onPromotionPause(x: ControllerWork): void {
   const { state } = x
-  if (!x.asked(321, state.phase === 'Acting')) return x.refuse(321) // a new ring gets a transition anyway
+  if (!x.asked(325, state.phase === 'Acting')) return x.refuse(325) // a new ring gets a transition anyway
   x.emit(Announce$({ kind: 'Announce', word: PromotionDue$({ kind: 'PromotionDue' }) }))
 }
 
 /** spec/cluster/controller/plan-digests.mu:45 */
 function onRingRenewal(x: ControllerWork): void {
   const { state } = x
-  if (x.asked(322, state.dissenter !== null)) {
+  if (x.asked(326, state.dissenter !== null)) {
     x.emit(RenewRing$({ kind: 'RenewRing' }))
   }
 }
@@ -1769,7 +1794,7 @@ function onRingRenewal(x: ControllerWork): void {
 /** spec/cluster/controller/transition.mu:32 */
 function onProtocolAgreed(x: ControllerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.ringProtocol = x.wrote(323, protocol)
+  state.ringProtocol = x.wrote(327, protocol)
 }
 
 /** spec/cluster/controller/status-exchange.mu:36 */
@@ -2063,7 +2088,7 @@ function updateQuorum(x: ControllerWork): void {
   awaitSatellites(x, false)
 }
 
-/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:292) */
+/** Replaces a host's history in the replica, if the host is online. (spec/cluster/controller.mu:298) */
 function setHostHistory(x: ControllerWork, host: number, now: Own): void {
   const { state } = x
   state.replica = x.wrote(
@@ -2074,8 +2099,8 @@ function setHostHistory(x: ControllerWork, host: number, now: Own): void {
           nodes: replaceAt(
             state.replica.cluster.cib.nodes,
             host,
-            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '293:56'), now),
-            '293:5',
+            withNodeHistory(itemAt(state.replica.cluster.cib.nodes, host, '299:56'), now),
+            '299:5',
           ),
         }),
       }),
@@ -3074,17 +3099,20 @@ function requestFencing(x: ControllerWork, requests: SortedMap<NodeId, Request>)
   const { state } = x
   if (!x.asked(169, !same(requests, state.fencing))) return // it goes on
   state.fencing = x.wrote(170, requests)
+  if (x.asked(171, size(requests) === 0)) {
+    state.deadManFailed = x.wrote(172, false)
+  }
   x.emit(FencingNeeded$({ kind: 'FencingNeeded', requests }))
 }
 
-/** spec/cluster/controller/transition.mu:206 */
+/** spec/cluster/controller/transition.mu:216 */
 function computeTransition(x: ControllerWork): void {
   const { state } = x
   const input2 = planInput(x)
   const plan = planTransition(input2)
-  if (x.asked(171, plan.begins)) {
-    state.memory = x.wrote(172, input2.memory)
-    beginTransition(x, plan, input2.urgent)
+  if (x.asked(173, plan.begins)) {
+    state.memory = x.wrote(174, input2.memory)
+    beginTransition(x, plan, input2.urgent || plan.bypassesFencing)
   } else {
     for (const s of plan.steps.values) {
       const it = s.deed
@@ -3096,41 +3124,41 @@ function computeTransition(x: ControllerWork): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:219 */
+/** spec/cluster/controller/transition.mu:229 */
 function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolean): void {
   const { state } = x
   const work = plan.transition.work
   sendDigest(x, plan.steps)
-  state.stale = x.wrote(173, false)
-  state.restarting = x.wrote(174, emptySet<number>())
-  state.refusals = x.wrote(175, List.of<RefusedAction>())
-  state.steps = x.wrote(176, plan.steps)
-  state.index = x.wrote(177, indexOf(state.steps))
-  state.due = x.wrote(178, keysOf(state.steps))
-  state.backlog = x.wrote(179, emptyMap<number, List<number>>())
-  state.doubted = x.wrote(180, plan.doubted)
-  state.exposed = x.wrote(181, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
-  state.routes = x.wrote(182, routesOf(state.steps, work))
-  state.lasting = x.wrote(183, unabortable(state.steps, work))
+  state.stale = x.wrote(175, false)
+  state.restarting = x.wrote(176, emptySet<number>())
+  state.refusals = x.wrote(177, List.of<RefusedAction>())
+  state.steps = x.wrote(178, plan.steps)
+  state.index = x.wrote(179, indexOf(state.steps))
+  state.due = x.wrote(180, keysOf(state.steps))
+  state.backlog = x.wrote(181, emptyMap<number, List<number>>())
+  state.doubted = x.wrote(182, plan.doubted)
+  state.exposed = x.wrote(183, size(state.doubted) !== 0 && hasUnfenced(plan.graph, work))
+  state.routes = x.wrote(184, routesOf(state.steps, work))
+  state.lasting = x.wrote(185, unabortable(state.steps, work))
   state.delays = x.wrote(
-    184,
+    186,
     mapOf<number, number>(work.actions.items.filter(a => a.delay > 0).map(a => [a.host ?? 0, a.delay] as const)),
   )
   for (const [ticket, done2] of pairs(state.vacant)) {
-    state.vacant = x.wrote(185, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
-    if (x.asked(186, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:236:10') && !done2)) {
+    state.vacant = x.wrote(187, put(state.vacant, ticket, !urgent && isVacated(work, plan.graph, ticket)))
+    if (x.asked(188, valueAt(state.vacant, ticket, 'spec/cluster/controller/transition.mu:246:10') && !done2)) {
       x.emit(TicketStopped$({ kind: 'TicketStopped', ticket }))
     }
   }
   rearrange(x, plan.replans)
-  state.onlyNotified = x.wrote(187, plan.notifiesOnce)
-  state.locks = x.wrote(188, plan.locks)
-  if (x.asked(189, !urgent && state.locks.values.some(lock => lock.since === null))) {
+  state.onlyNotified = x.wrote(189, plan.notifiesOnce)
+  state.locks = x.wrote(190, plan.locks)
+  if (x.asked(191, !urgent && state.locks.values.some(lock => lock.since === null))) {
     requestReading(x)
   }
-  state.nextExpiry = x.wrote(190, nextExpiryIn(work))
+  state.nextExpiry = x.wrote(192, nextExpiryIn(work))
   state.barred = x.wrote(
-    191,
+    193,
     given(
       place(x),
       it =>
@@ -3138,7 +3166,7 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
     ),
   )
   // this node executes and forwards nothing
-  if (!x.asked(192, place(x) !== null || size(state.remotes) !== 0)) return
+  if (!x.asked(194, place(x) !== null || size(state.remotes) !== 0)) return
   x.emit(Planned$({
     kind: 'Planned',
     transition: plan.transition,
@@ -3151,77 +3179,77 @@ function beginTransition(x: ControllerWork, plan: TransitionPlan, urgent: boolea
 
 /**
  * Records an operation as pending on every member, and runs it on its host, unless the gate refuses it. `id` is its step, if it has one.
- * (spec/cluster/controller/transition.mu:274)
+ * (spec/cluster/controller/transition.mu:284)
  */
 function beginOperation(x: ControllerWork, h: number, job: Job, id: number | null): void {
   const { state } = x
   const route = get(state.routes, id ?? -1)
   const admitted = passGate(x, h, job, route, id)
-  if (!x.asked(193, admitted)) return // the gate has refused it
+  if (!x.asked(195, admitted)) return // the gate has refused it
   arrange(x, replansAtStep(Runs$({ kind: 'Runs', host: h, job }), hostHistory(x, h)))
   const action: number = id === null
     ? -1
-    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:279:45').action
-  if (x.asked(194, job.task === taskStart && has(state.locks, job.name))) {
-    state.locks = x.wrote(195, dropKeys(state.locks, setOf<string>([job.name])))
+    : valueAt(state.steps, id ?? 0, 'spec/cluster/controller/transition.mu:289:45').action
+  if (x.asked(196, job.task === taskStart && has(state.locks, job.name))) {
+    state.locks = x.wrote(197, dropKeys(state.locks, setOf<string>([job.name])))
   }
   abandonMonitors(x, h, job)
   setHostHistory(x, h, withPending(x, hostHistory(x, h), job, route))
-  if (x.asked(196, has(state.remotes, h))) {
+  if (x.asked(198, has(state.remotes, h))) {
     commandSatellite(x, h, BeginJob$({ kind: 'BeginJob', job, action, fatal: isStartFailureFatal(x) }))
   }
-  if (x.asked(197, route !== null)) {
-    state.doubted = x.wrote(198, union(state.doubted, setOf<string>([job.name])))
+  if (x.asked(199, route !== null)) {
+    state.doubted = x.wrote(200, union(state.doubted, setOf<string>([job.name])))
   }
   for (const [n, report] of pairs(state.reports)) {
-    if (x.asked(199, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
+    if (x.asked(201, size(report.unprobed) !== 0 && get(state.replica.cluster.hosts, n) === h)) {
       state.reports = x.wrote(
-        200,
+        202,
         put(
           state.reports,
           n,
-          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:289:9'), {
+          alter(valueAt(state.reports, n, 'spec/cluster/controller/transition.mu:299:9'), {
             unprobed: only(report.unprobed, j => !sameResource(j, job)),
           }),
         ),
       )
     }
   }
-  if (!x.asked(201, h === place(x))) return // another node runs it
-  state.own = x.wrote(202, withPending(x, state.own, job, route))
-  state.inherited = x.wrote(203, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
+  if (!x.asked(203, h === place(x))) return // another node runs it
+  state.own = x.wrote(204, withPending(x, state.own, job, route))
+  state.inherited = x.wrote(205, dropKeys(state.inherited, only(keysOf(state.inherited), j2 => sameResource(j2, job))))
   x.emit(Execute$({ kind: 'Execute', job, action }))
 }
 
 /**
  * Begins a step. Every member records it in the replica, and only the node concerned executes it. Operations and fencing stay in
  * `steps` until their result is delivered; all other steps finish at once.
- * (spec/cluster/controller/transition.mu:300)
+ * (spec/cluster/controller/transition.mu:310)
  */
 function fire(x: ControllerWork, id: number): void {
   const { state } = x
-  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:301:16')
+  const step = valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:311:16')
   const unreachable: boolean = given(
     step.deed,
     it =>
       it.kind === 'Runs'
         ? has(state.remotes, it.host) &&
-            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:303:59'))
+            !isOnline(itemAt(state.replica.cluster.cib.nodes, it.host, 'spec/cluster/controller/transition.mu:313:59'))
         : false,
   )
-  if (x.asked(204, hostOf(step) === null || unreachable)) {
+  if (x.asked(206, hostOf(step) === null || unreachable)) {
     finish(x, setOf<number>([id]))
-    if (!x.asked(205, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
+    if (!x.asked(207, !unreachable)) return // an aborted transition notifies a satellite that was lost meanwhile
   } else {
     state.steps = x.wrote(
-      206,
+      208,
       put(
         state.steps,
         id,
-        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:310:7'), { begun: true }),
+        alter(valueAt(state.steps, id, 'spec/cluster/controller/transition.mu:320:7'), { begun: true }),
       ),
     )
-    state.index = x.wrote(207, withBegun(state.index, id, step.deed))
+    state.index = x.wrote(209, withBegun(state.index, id, step.deed))
   }
   const it2 = step.deed
   matched: {
@@ -3234,8 +3262,8 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h2, job: job2 } = it2
       setHostHistory(x, h2, withoutMonitor(hostHistory(x, h2), job2))
       commandSatellite(x, h2, CancelJob$({ kind: 'CancelJob', job: job2 }))
-      if (!x.asked(208, h2 === place(x))) return // another node cancels it
-      state.own = x.wrote(209, withoutMonitor(state.own, job2))
+      if (!x.asked(210, h2 === place(x))) return // another node cancels it
+      state.own = x.wrote(211, withoutMonitor(state.own, job2))
       x.emit(CancelRecurring$({ kind: 'CancelRecurring', job: job2 }))
       break matched
     }
@@ -3249,11 +3277,11 @@ function fire(x: ControllerWork, id: number): void {
       const { host: h4, name: name3 } = it2
       const mayBeActive = hostHistory(x, h4).histories.items.some(one => one.name === name3 && mayRun(one.outcomes))
       // the history shows the agent with which the resource has to be stopped
-      if (!x.asked(210, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
+      if (!x.asked(212, !mayBeActive || !state.replica.cluster.cib.resources.items.some(r => r.name === name3))) return
       arrange(x, replansAtStep(step.deed, hostHistory(x, h4)))
-      if (x.asked(211, !mayBeActive && hostHistory(x, h4).histories.items.some(one2 => one2.name === name3))) {
+      if (x.asked(213, !mayBeActive && hostHistory(x, h4).histories.items.some(one2 => one2.name === name3))) {
         state.memory = x.wrote(
-          212,
+          214,
           alter(state.memory, {
             erased: put(
               state.memory.erased,
@@ -3268,8 +3296,8 @@ function fire(x: ControllerWork, id: number): void {
     }
     if (it2.kind === 'Releases') {
       const { host: h5 } = it2
-      if (x.asked(213, state.exposed)) {
-        if (x.asked(214, h5 === place(x))) {
+      if (x.asked(215, state.exposed)) {
+        if (x.asked(216, h5 === place(x))) {
           x.emit(ShutdownEscalated$({ kind: 'ShutdownEscalated' }))
           x.emit(Drain$({ kind: 'Drain' }))
         }
@@ -3279,23 +3307,23 @@ function fire(x: ControllerWork, id: number): void {
     if (it2.kind === 'Releases') {
       const { host: h6 } = it2
       state.replica = x.wrote(
-        215,
+        217,
         alter(state.replica, {
           cluster: alter(state.replica.cluster, {
             cib: alter(state.replica.cluster.cib, {
               nodes: replaceAt(
                 state.replica.cluster.cib.nodes,
                 h6,
-                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:343:52')),
-                'spec/cluster/controller/transition.mu:343:9',
+                asShutDown(itemAt(state.replica.cluster.cib.nodes, h6, 'spec/cluster/controller/transition.mu:353:52')),
+                'spec/cluster/controller/transition.mu:353:9',
               ),
             }),
           }),
         }),
       )
       commandSatellite(x, h6, Dismiss$({ kind: 'Dismiss' }))
-      if (!x.asked(216, h6 === place(x))) return // another node leaves
-      state.released = x.wrote(217, true)
+      if (!x.asked(218, h6 === place(x))) return // another node leaves
+      state.released = x.wrote(219, true)
       x.emit(Departing$({ kind: 'Departing', vacant: size(activeIn(state.own)) === 0 && size(state.inherited) === 0 }))
       x.emit(Ask$({ kind: 'Ask', id: shutdownBarrierId, order: Barrier$({ kind: 'Barrier' }) }))
       break matched
@@ -3307,41 +3335,41 @@ function fire(x: ControllerWork, id: number): void {
   }
 }
 
-/** spec/cluster/controller/transition.mu:354 */
+/** spec/cluster/controller/transition.mu:364 */
 function clearFailCount(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withFailuresCleared(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgiveFailures$({ kind: 'ForgiveFailures', name: name2 }))
-  if (x.asked(218, host === place(x))) {
-    state.own = x.wrote(219, withFailuresCleared(state.own, name2))
+  if (x.asked(220, host === place(x))) {
+    state.own = x.wrote(221, withFailuresCleared(state.own, name2))
   }
 }
 
-/** spec/cluster/controller/transition.mu:359 */
+/** spec/cluster/controller/transition.mu:369 */
 function deleteHistory(x: ControllerWork, host: number, name2: string): void {
   const { state } = x
   setHostHistory(x, host, withoutHistory(hostHistory(x, host), name2))
   commandSatellite(x, host, ForgetHistory$({ kind: 'ForgetHistory', name: name2 }))
-  if (x.asked(220, host === place(x))) {
-    state.own = x.wrote(221, withoutHistory(state.own, name2))
+  if (x.asked(222, host === place(x))) {
+    state.own = x.wrote(223, withoutHistory(state.own, name2))
   }
 }
 
 /**
  * Finishes the steps of the monitors that `job` cancels, because they will have no result. One graph can have both if the scheduler
  * has matched two instances of an anonymous clone to the same resource on a node.
- * (spec/cluster/controller/transition.mu:367)
+ * (spec/cluster/controller/transition.mu:377)
  */
 function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   const { state } = x
   const monitors = new List<Outcome>(outcomesOf(hostHistory(x, host), job).items.filter(o => isMonitorEntry(o)))
   // no monitor is pending
-  if (!x.asked(222, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
+  if (!x.asked(224, cancelsMonitors(job) && monitors.items.some(o2 => o2.status === statusPending))) return
   for (const [command, ids] of pairs(state.index.flying)) {
     matched: {
       if (command.kind === 'Runs') {
         const { host: h, job: other } = command
-        if (x.asked(223, h === host && other.interval > 0 && sameResource(other, job))) {
+        if (x.asked(225, h === host && other.interval > 0 && sameResource(other, job))) {
           finish(x, ids)
           arrange(x, List.of<Replan>(monitorCancelled))
           break matched
@@ -3354,19 +3382,19 @@ function abandonMonitors(x: ControllerWork, host: number, job: Job): void {
   }
 }
 
-/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:184) */
+/** This node's host index, if the CIB lists it. (spec/cluster/controller.mu:186) */
 function place({ self, state }: ControllerReading): number | null {
   return get(state.replica.cluster.hosts, self)
 }
 
-/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:186) */
+/** The ring counts as quorate only if every member has reported quorum. (spec/cluster/controller.mu:188) */
 function quorum({ state }: ControllerReading): boolean {
   return subset(state.members, keysOf(state.reports)) && state.reports.values.every(report => report.quorate)
 }
 
 /**
  * The last transition is complete and no other is due, like Pacemaker's S_IDLE.
- * (spec/cluster/controller.mu:188)
+ * (spec/cluster/controller.mu:190)
  */
 function idle({ state }: ControllerReading): boolean {
   return state.phase === 'Acting' &&
@@ -3378,17 +3406,17 @@ function idle({ state }: ControllerReading): boolean {
     size(state.steps) === 0
 }
 
-/** The cluster properties. (spec/cluster/controller.mu:197) */
+/** The cluster properties. (spec/cluster/controller.mu:199) */
 function settings({ state }: ControllerReading): SortedMap<string, Value> {
   return merged(state.replica.cluster.cib.settings, emptyContext)
 }
 
-/** A node's history after the result of an operation. (spec/cluster/controller.mu:199) */
+/** A node's history after the result of an operation. (spec/cluster/controller.mu:201) */
 function afterResult(x: ControllerReading, before2: Own, job: Job, ending: Ending): Own {
   return withAgentResult(before2, job, ending, isStartFailureFatal(x))
 }
 
-/** spec/cluster/controller.mu:201 */
+/** spec/cluster/controller.mu:203 */
 function isStartFailureFatal(x: ControllerReading): boolean {
   return boolValue(settings(x), 'start-failure-is-fatal', true)
 }
@@ -3412,9 +3440,9 @@ function withoutConsumedFields(report: Report, listed: boolean): Report {
   })
 }
 
-/** A host's history in the replica. (spec/cluster/controller.mu:290) */
+/** A host's history in the replica. (spec/cluster/controller.mu:296) */
 function hostHistory({ state }: ControllerReading, host: number): Own {
-  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '290:58'))
+  return nodeHistoryOf(itemAt(state.replica.cluster.cib.nodes, host, '296:58'))
 }
 
 /**
@@ -3577,7 +3605,20 @@ function unblockedLasting({ state }: ControllerReading): SortedSet<number> {
   )
 }
 
-/** spec/cluster/controller/transition.mu:189 */
+/**
+ * Whether a failure to fence this node is news for `cluster/planner/dead-man`.
+ * (spec/cluster/controller/transition.mu:191)
+ */
+function holdsUpDeadMan({ state }: ControllerReading, node: NodeId): boolean {
+  return state.ringProtocol >= deadManProtocol &&
+    !state.deadManFailed &&
+    has(state.fencing, node) &&
+    state.replica.cluster.cib.nodes.items.some(
+      member => isOnline(member) && mayHave(member, underDeadman(state.replica.cluster.cib))
+    )
+}
+
+/** spec/cluster/controller/transition.mu:198 */
 function planInput(x: ControllerReading): PlanInput {
   const { state } = x
   return PlanInput$({
@@ -3588,6 +3629,7 @@ function planInput(x: ControllerReading): PlanInput {
     startingUp: state.waits,
     hasLeftovers: state.reports.values.some(report => size(report.unprobed) !== 0),
     unfencingFailed: state.unfencingFailed,
+    deadManFailed: state.deadManFailed,
     rebooting: nodesBeingRebooted(state.reports),
     inGracePeriod: state.unheard,
     doubted: state.doubted,
@@ -3597,16 +3639,16 @@ function planInput(x: ControllerReading): PlanInput {
   })
 }
 
-/** spec/cluster/controller/transition.mu:257 */
+/** spec/cluster/controller/transition.mu:267 */
 function requestFor(x: ControllerReading, host: number, action: string): Request {
   const { state } = x
   return Request$({
-    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:259:13').name,
+    name: itemAt(state.replica.cluster.cib.nodes, host, 'spec/cluster/controller/transition.mu:269:13').name,
     action,
     timeout: durationValue(settings(x), 'fencing-timeout', durationValue(settings(x), 'stonith-timeout', 60000)),
     delay: action === 'on'
       ? 0
-      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:262:44'),
+      : int(1000 * (get(state.delays, host) ?? 0), 'spec/cluster/controller/transition.mu:272:44'),
     barred: state.barred,
     succeeded: emptySet<Call>(),
     undelayed: false,
@@ -3618,7 +3660,7 @@ function requestFor(x: ControllerReading, host: number, action: string): Request
 
 /**
  * A history with an operation recorded as pending. Half of a migration has a `route`.
- * (spec/cluster/controller/transition.mu:268)
+ * (spec/cluster/controller/transition.mu:278)
  */
 function withPending({ state }: ControllerReading, before2: Own, job: Job, route: Route | null): Own {
   if (route !== null) return withMigrationRoute(
@@ -3697,7 +3739,7 @@ const sites: readonly Site[] = [
   /* 44 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 194, column: 7, text: 'replica.cluster.cib.panics := true', field: 'replica' },
   /* 45 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 195, column: 7, text: 'hadQuorum := true', field: 'hadQuorum' },
   /* 46 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 196, column: 7, text: 'neverQuorate := {}', field: 'neverQuorate' },
-  /* 47 */ { kind: 'assign', file, line: 293, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
+  /* 47 */ { kind: 'assign', file, line: 299, column: 5, text: 'replica.cluster.cib.nodes[host] := withNodeHistory(replica.cluster.cib.nodes[host], now)', field: 'replica' },
   /* 48 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 23, column: 18, text: 'from in keys(reports)' },
   /* 49 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 24, column: 9, text: 'reports[from].own := afterResult(reports[from].own, job, ending)', field: 'reports' },
   /* 50 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 28, column: 9, text: 'replica.cluster.cib.now := max(replica.cluster.cib.now, ending.at)', field: 'replica' },
@@ -3821,159 +3863,163 @@ const sites: readonly Site[] = [
   /* 168 */ { kind: 'while', file: 'spec/cluster/controller/transition.mu', line: 163, column: 11, text: 'unblockedLasting() != {}' },
   /* 169 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 184, column: 10, text: 'requests != fencing', reason: 'it goes on' },
   /* 170 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 185, column: 5, text: 'fencing := requests', field: 'fencing' },
-  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 209, column: 8, text: 'plan.begins' },
-  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 210, column: 7, text: 'memory := input.memory', field: 'memory' },
-  /* 173 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 222, column: 5, text: 'aborted := false', field: 'stale' },
-  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 223, column: 5, text: 'restarting := {}', field: 'restarting' },
-  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 224, column: 5, text: 'refusals := []', field: 'refusals' },
-  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 225, column: 5, text: 'steps := plan.steps', field: 'steps' },
-  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 226, column: 5, text: 'index := indexOf(steps)', field: 'index' },
-  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 227, column: 5, text: 'due := keys(steps)', field: 'due' },
-  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 228, column: 5, text: 'backlog := {}', field: 'backlog' },
-  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 229, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
-  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 230, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
-  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 231, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
-  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
-  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
-  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
-  /* 186 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 236, column: 10, text: 'vacant[ticket] and not done' },
-  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
-  /* 188 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'locks := plan.locks', field: 'locks' },
-  /* 189 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 241, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
-  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
-  /* 191 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
-  /* 192 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 247, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
-  /* 193 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 277, column: 10, text: 'admitted', reason: 'the gate has refused it' },
-  /* 194 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 280, column: 8, text: 'job.task == taskStart and job.name in locks' },
-  /* 195 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 280, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
-  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 283, column: 8, text: 'h in remotes' },
-  /* 197 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 286, column: 8, text: 'route != None' },
-  /* 198 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 286, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
-  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 288, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
-  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 289, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
-  /* 201 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 292, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
-  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 293, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
-  /* 203 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 294, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
-  /* 204 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 306, column: 8, text: 'hostOf(step) == None or unreachable' },
-  /* 205 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 308, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
-  /* 206 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 310, column: 7, text: 'steps[id].begun := true', field: 'steps' },
-  /* 207 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 311, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
-  /* 208 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 318, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
-  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 319, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
-  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 329, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
-  /* 211 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 332, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
-  /* 212 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 333, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
-  /* 213 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 338, column: 29, text: 'exposed' },
-  /* 214 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 338, column: 43, text: 'Some(h) == place()' },
-  /* 215 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 216 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 345, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
-  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 346, column: 9, text: 'released := true', field: 'released' },
-  /* 218 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 357, column: 8, text: 'Some(host) == place()' },
-  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 357, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
-  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 362, column: 8, text: 'Some(host) == place()' },
-  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 362, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
-  /* 222 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 369, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
-  /* 223 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 371, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
-  /* 224 */ { kind: 'assign', file, line: 205, column: 5, text: 'inherited := probes', field: 'inherited' },
-  /* 225 */ { kind: 'assign', file, line: 206, column: 5, text: 'survived := sameBoot', field: 'survived' },
-  /* 226 */ { kind: 'assign', file, line: 208, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
-  /* 227 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'members := {}', field: 'members' },
-  /* 228 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'ring := installed', field: 'ring' },
-  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'members := all', field: 'members' },
-  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
-  /* 231 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 50, column: 8, text: 'satellitesOf(cluster) == {}' },
-  /* 232 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 8, text: 'not established' },
-  /* 233 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 26, text: 'seen := {}', field: 'seen' },
-  /* 234 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 22, text: 'resetUnproven := true', field: 'resetUnproven' },
-  /* 235 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
-  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 5, text: 'quorate := now', field: 'quorate' },
-  /* 237 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 8, text: 'self in keys(reports)' },
-  /* 238 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 239 */ { kind: 'where', file, line: 215, column: 41, text: 'theirs == ring and from in members' },
-  /* 240 */ { kind: 'assign', file, line: 216, column: 9, text: 'reports[from] := report', field: 'reports' },
-  /* 241 */ { kind: 'if', file, line: 217, column: 12, text: 'from == self and report.quorate != quorate' },
-  /* 242 */ { kind: 'if', file, line: 218, column: 12, text: 'members subset keys(reports)' },
-  /* 243 */ { kind: 'where', file, line: 220, column: 44, text: 'theirs == ring' },
-  /* 244 */ { kind: 'assign', file, line: 220, column: 62, text: 'carried[from] := carryover', field: 'carried' },
-  /* 245 */ { kind: 'where', file, line: 221, column: 34, text: 'theirs == ring' },
-  /* 246 */ { kind: 'assign', file, line: 221, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
-  /* 247 */ { kind: 'where', file, line: 222, column: 40, text: 'theirs == ring' },
-  /* 248 */ { kind: 'assign', file, line: 222, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
-  /* 249 */ { kind: 'where', file, line: 223, column: 28, text: 'from in keys(reports)' },
-  /* 250 */ { kind: 'assign', file, line: 223, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 251 */ { kind: 'where', file, line: 224, column: 42, text: 'from in keys(reports)' },
-  /* 252 */ { kind: 'assign', file, line: 224, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
-  /* 253 */ { kind: 'where', file, line: 229, column: 35, text: 'done and from in keys(reports)' },
-  /* 254 */ { kind: 'assign', file, line: 230, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
-  /* 255 */ { kind: 'if', file, line: 231, column: 12, text: 'from == self' },
-  /* 256 */ { kind: 'assign', file, line: 231, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 257 */ { kind: 'where', file, line: 233, column: 42, text: 'theirs == ring' },
-  /* 258 */ { kind: 'where', file, line: 234, column: 42, text: 'theirs == ring' },
-  /* 259 */ { kind: 'if', file, line: 234, column: 63, text: 'fencer == self' },
-  /* 260 */ { kind: 'where', file, line: 237, column: 30, text: 'from in keys(reports)' },
-  /* 261 */ { kind: 'where', file, line: 247, column: 35, text: 'done' },
-  /* 262 */ { kind: 'where', file, line: 248, column: 34, text: 'done' },
-  /* 263 */ { kind: 'where', file, line: 249, column: 28, text: 'not unfencingFailed' },
-  /* 264 */ { kind: 'assign', file, line: 250, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
-  /* 265 */ { kind: 'where', file, line: 254, column: 28, text: 'from in keys(reports)' },
-  /* 266 */ { kind: 'assign', file, line: 255, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
-  /* 267 */ { kind: 'where', file, line: 258, column: 42, text: 'theirs == ring' },
-  /* 268 */ { kind: 'where', file, line: 259, column: 42, text: 'theirs == ring' },
-  /* 269 */ { kind: 'if', file, line: 259, column: 63, text: 'fencer == self' },
-  /* 270 */ { kind: 'where', file, line: 262, column: 30, text: 'from in keys(reports)' },
-  /* 271 */ { kind: 'if', file, line: 264, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
-  /* 272 */ { kind: 'assign', file, line: 266, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
-  /* 273 */ { kind: 'assign', file, line: 268, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
-  /* 274 */ { kind: 'where', file, line: 270, column: 42, text: 'theirs == ring' },
-  /* 275 */ { kind: 'where', file, line: 272, column: 40, text: 'theirs == ring' },
-  /* 276 */ { kind: 'assign', file, line: 281, column: 9, text: 'awaitingNodes := false', field: 'waits' },
-  /* 277 */ { kind: 'assign', file, line: 282, column: 9, text: 'fresh := false', field: 'fresh' },
-  /* 278 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 106, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
-  /* 279 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 108, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
-  /* 280 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 122, column: 8, text: 'done and action != "on"' },
-  /* 281 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 122, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
-  /* 282 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
-  /* 283 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
-  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
-  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
-  /* 286 */ { kind: 'when', file, line: 302, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
-  /* 287 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
-  /* 288 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node not in online()' },
-  /* 289 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node in keys(replica.cluster.hosts)' },
-  /* 290 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 39, text: 'node in keys(replica.cluster.hosts)' },
-  /* 291 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 35, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
-  /* 292 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
-  /* 293 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 86, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
-  /* 294 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 87, column: 8, text: 'phase == Acting' },
-  /* 295 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 91, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
-  /* 296 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 5, text: 'attributes := written', field: 'attributes' },
-  /* 297 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
-  /* 298 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 100, column: 5, text: 'restarting := completing', field: 'restarting' },
-  /* 299 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
-  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
-  /* 301 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 302 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
-  /* 303 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 63, column: 8, text: 'ringProtocol >= gateProtocol' },
-  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
-  /* 305 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 68, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
-  /* 306 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'awaitingSatellites := true', field: 'held' },
-  /* 307 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 76, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
-  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
-  /* 309 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
-  /* 310 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 8, text: 'without != inGracePeriod' },
-  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 96, column: 5, text: 'awaitingSatellites := false', field: 'held' },
-  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
-  /* 313 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
-  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
-  /* 315 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
-  /* 316 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 70, column: 8, text: 'phase == Acting' },
-  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 74, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
-  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
-  /* 319 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 81, column: 8, text: 'isExpiryDue(reading.utc)' },
-  /* 320 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 83, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
-  /* 321 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
-  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 46, column: 8, text: 'dissenter != None' },
-  /* 323 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
+  /* 171 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 186, column: 8, text: 'requests == {}' },
+  /* 172 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 186, column: 25, text: 'deadManFailed := false', field: 'deadManFailed' },
+  /* 173 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 219, column: 8, text: 'plan.begins' },
+  /* 174 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 220, column: 7, text: 'memory := input.memory', field: 'memory' },
+  /* 175 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 232, column: 5, text: 'aborted := false', field: 'stale' },
+  /* 176 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 233, column: 5, text: 'restarting := {}', field: 'restarting' },
+  /* 177 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 234, column: 5, text: 'refusals := []', field: 'refusals' },
+  /* 178 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 235, column: 5, text: 'steps := plan.steps', field: 'steps' },
+  /* 179 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 236, column: 5, text: 'index := indexOf(steps)', field: 'index' },
+  /* 180 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 237, column: 5, text: 'due := keys(steps)', field: 'due' },
+  /* 181 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 238, column: 5, text: 'backlog := {}', field: 'backlog' },
+  /* 182 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 239, column: 5, text: 'doubted := plan.doubted', field: 'doubted' },
+  /* 183 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 240, column: 5, text: 'exposed := doubted != {} and hasUnfenced(plan.graph, work)', field: 'exposed' },
+  /* 184 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 241, column: 5, text: 'routes := routesOf(steps, work)', field: 'routes' },
+  /* 185 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 242, column: 5, text: 'unabortableSteps := unabortable(steps, work)', field: 'lasting' },
+  /* 186 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 243, column: 5, text: 'delays := { a.node ?? 0: a.delay for a in work.actions where a.delay > 0 }', field: 'delays' },
+  /* 187 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 245, column: 7, text: 'vacant[ticket] := not urgent and isVacated(work, plan.graph, ticket)', field: 'vacant' },
+  /* 188 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 246, column: 10, text: 'vacant[ticket] and not done' },
+  /* 189 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 249, column: 5, text: 'onlyNotified := plan.notifiesOnce', field: 'onlyNotified' },
+  /* 190 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 250, column: 5, text: 'locks := plan.locks', field: 'locks' },
+  /* 191 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 251, column: 8, text: 'not urgent and exists _, lock in locks: lock.since == None' },
+  /* 192 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 252, column: 5, text: 'nextExpiry := nextExpiryIn(work)', field: 'nextExpiry' },
+  /* 193 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 253, column: 5, text: 'barred := match place() { None => { r.name for r in replica.cluster.cib.resources } Some(h) => barredOn(work, h) }', field: 'barred' },
+  /* 194 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 257, column: 10, text: 'place() != None or remotes != {}', reason: 'this node executes and forwards nothing' },
+  /* 195 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 287, column: 10, text: 'admitted', reason: 'the gate has refused it' },
+  /* 196 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 290, column: 8, text: 'job.task == taskStart and job.name in locks' },
+  /* 197 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 290, column: 54, text: 'locks := locks - { job.name }', field: 'locks' },
+  /* 198 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 293, column: 8, text: 'h in remotes' },
+  /* 199 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 296, column: 8, text: 'route != None' },
+  /* 200 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 296, column: 24, text: 'doubted := doubted + { job.name }', field: 'doubted' },
+  /* 201 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 298, column: 10, text: 'report.unprobed != {} and get(replica.cluster.hosts, n) == Some(h)' },
+  /* 202 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 299, column: 9, text: 'reports[n].unprobed := { j for j in report.unprobed where not sameResource(j, job) }', field: 'reports' },
+  /* 203 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 302, column: 10, text: 'Some(h) == place()', reason: 'another node runs it' },
+  /* 204 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 303, column: 5, text: 'own := withPending(own, job, route)', field: 'own' },
+  /* 205 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 304, column: 5, text: 'inherited := inherited - { j for j in keys(inherited) where sameResource(j, job) }', field: 'inherited' },
+  /* 206 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 316, column: 8, text: 'hostOf(step) == None or unreachable' },
+  /* 207 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 318, column: 12, text: 'not unreachable', reason: 'an aborted transition notifies a satellite that was lost meanwhile' },
+  /* 208 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 320, column: 7, text: 'steps[id].begun := true', field: 'steps' },
+  /* 209 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 321, column: 7, text: 'withBegun(index, id, step.command)', field: 'index' },
+  /* 210 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 328, column: 14, text: 'Some(h) == place()', reason: 'another node cancels it' },
+  /* 211 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 329, column: 9, text: 'own := withoutMonitor(own, job)', field: 'own' },
+  /* 212 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 339, column: 14, text: 'not mayBeActive or no r in replica.cluster.cib.resources: r.name == name', reason: 'the history shows the agent with which the resource has to be stopped' },
+  /* 213 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 342, column: 12, text: 'not mayBeActive and exists one in hostHistory(h).histories: one.name == name' },
+  /* 214 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 343, column: 11, text: 'memory.erased[name] := (get(memory.erased, name) ?? {}) + { nodeAt(h) }', field: 'memory' },
+  /* 215 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 348, column: 29, text: 'exposed' },
+  /* 216 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 348, column: 43, text: 'Some(h) == place()' },
+  /* 217 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 353, column: 9, text: 'replica.cluster.cib.nodes[h] := asShutDown(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 218 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 355, column: 14, text: 'Some(h) == place()', reason: 'another node leaves' },
+  /* 219 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 356, column: 9, text: 'released := true', field: 'released' },
+  /* 220 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 367, column: 8, text: 'Some(host) == place()' },
+  /* 221 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 367, column: 32, text: 'own := withFailuresCleared(own, name)', field: 'own' },
+  /* 222 */ { kind: 'if', file: 'spec/cluster/controller/transition.mu', line: 372, column: 8, text: 'Some(host) == place()' },
+  /* 223 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 372, column: 32, text: 'own := withoutHistory(own, name)', field: 'own' },
+  /* 224 */ { kind: 'when', file: 'spec/cluster/controller/transition.mu', line: 379, column: 10, text: 'cancelsMonitors(job) and exists o in monitors: o.status == statusPending', reason: 'no monitor is pending' },
+  /* 225 */ { kind: 'where', file: 'spec/cluster/controller/transition.mu', line: 381, column: 48, text: 'h == host and other.interval > 0 and sameResource(other, job)' },
+  /* 226 */ { kind: 'assign', file, line: 207, column: 5, text: 'inherited := probes', field: 'inherited' },
+  /* 227 */ { kind: 'assign', file, line: 208, column: 5, text: 'survived := sameBoot', field: 'survived' },
+  /* 228 */ { kind: 'assign', file, line: 210, column: 24, text: 'replica.cluster := cluster', field: 'replica' },
+  /* 229 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 27, column: 5, text: 'members := {}', field: 'members' },
+  /* 230 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 32, column: 5, text: 'ring := installed', field: 'ring' },
+  /* 231 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 33, column: 5, text: 'members := all', field: 'members' },
+  /* 232 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 48, column: 5, text: 'doubted := doubted + migratable(replica.cluster.cib) + migratable(cluster.cib)', field: 'doubted' },
+  /* 233 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 50, column: 8, text: 'satellitesOf(cluster) == {}' },
+  /* 234 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 8, text: 'not established' },
+  /* 235 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 54, column: 26, text: 'seen := {}', field: 'seen' },
+  /* 236 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 57, column: 22, text: 'resetUnproven := true', field: 'resetUnproven' },
+  /* 237 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 138, column: 10, text: 'now != quorate', reason: 'the value is unchanged' },
+  /* 238 */ { kind: 'assign', file: 'spec/cluster/controller/status-exchange.mu', line: 139, column: 5, text: 'quorate := now', field: 'quorate' },
+  /* 239 */ { kind: 'if', file: 'spec/cluster/controller/status-exchange.mu', line: 140, column: 8, text: 'self in keys(reports)' },
+  /* 240 */ { kind: 'when', file: 'spec/cluster/controller/status-exchange.mu', line: 204, column: 10, text: 'self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 241 */ { kind: 'where', file, line: 217, column: 41, text: 'theirs == ring and from in members' },
+  /* 242 */ { kind: 'assign', file, line: 218, column: 9, text: 'reports[from] := report', field: 'reports' },
+  /* 243 */ { kind: 'if', file, line: 219, column: 12, text: 'from == self and report.quorate != quorate' },
+  /* 244 */ { kind: 'if', file, line: 220, column: 12, text: 'members subset keys(reports)' },
+  /* 245 */ { kind: 'where', file, line: 222, column: 44, text: 'theirs == ring' },
+  /* 246 */ { kind: 'assign', file, line: 222, column: 62, text: 'carried[from] := carryover', field: 'carried' },
+  /* 247 */ { kind: 'where', file, line: 223, column: 34, text: 'theirs == ring' },
+  /* 248 */ { kind: 'assign', file, line: 223, column: 52, text: 'neverQuorate := neverQuorate + { from }', field: 'neverQuorate' },
+  /* 249 */ { kind: 'where', file, line: 224, column: 40, text: 'theirs == ring' },
+  /* 250 */ { kind: 'assign', file, line: 224, column: 58, text: 'doubts := doubts + resources', field: 'doubts' },
+  /* 251 */ { kind: 'where', file, line: 225, column: 28, text: 'from in keys(reports)' },
+  /* 252 */ { kind: 'assign', file, line: 225, column: 53, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 253 */ { kind: 'where', file, line: 226, column: 42, text: 'from in keys(reports)' },
+  /* 254 */ { kind: 'assign', file, line: 226, column: 67, text: 'reports[from].own := afterResult( reports[from].own, job, ending )', field: 'reports' },
+  /* 255 */ { kind: 'where', file, line: 231, column: 35, text: 'done and from in keys(reports)' },
+  /* 256 */ { kind: 'assign', file, line: 232, column: 9, text: 'reports[from].absences[node] := Absence(seq: get(reports[from].seen, node) ?? 0, clean: true, active: [])', field: 'reports' },
+  /* 257 */ { kind: 'if', file, line: 233, column: 12, text: 'from == self' },
+  /* 258 */ { kind: 'assign', file, line: 233, column: 27, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 259 */ { kind: 'where', file, line: 235, column: 42, text: 'theirs == ring' },
+  /* 260 */ { kind: 'where', file, line: 236, column: 42, text: 'theirs == ring' },
+  /* 261 */ { kind: 'if', file, line: 236, column: 63, text: 'fencer == self' },
+  /* 262 */ { kind: 'where', file, line: 239, column: 30, text: 'from in keys(reports)' },
+  /* 263 */ { kind: 'where', file, line: 249, column: 35, text: 'done' },
+  /* 264 */ { kind: 'where', file, line: 250, column: 32, text: 'holdsUpDeadMan(node)' },
+  /* 265 */ { kind: 'assign', file, line: 251, column: 9, text: 'deadManFailed := true', field: 'deadManFailed' },
+  /* 266 */ { kind: 'where', file, line: 254, column: 34, text: 'done' },
+  /* 267 */ { kind: 'where', file, line: 255, column: 28, text: 'not unfencingFailed' },
+  /* 268 */ { kind: 'assign', file, line: 256, column: 9, text: 'unfencingFailed := true', field: 'unfencingFailed' },
+  /* 269 */ { kind: 'where', file, line: 260, column: 28, text: 'from in keys(reports)' },
+  /* 270 */ { kind: 'assign', file, line: 261, column: 9, text: 'reports[from].quorate := now', field: 'reports' },
+  /* 271 */ { kind: 'where', file, line: 264, column: 42, text: 'theirs == ring' },
+  /* 272 */ { kind: 'where', file, line: 265, column: 42, text: 'theirs == ring' },
+  /* 273 */ { kind: 'if', file, line: 265, column: 63, text: 'fencer == self' },
+  /* 274 */ { kind: 'where', file, line: 268, column: 30, text: 'from in keys(reports)' },
+  /* 275 */ { kind: 'if', file, line: 270, column: 12, text: 'index.flying == {} and isRecheckDue(replica.cluster.cib, now) or isExpiryDue(now)' },
+  /* 276 */ { kind: 'assign', file, line: 272, column: 11, text: 'pausedPromotions := {}', field: 'pausedPromotions' },
+  /* 277 */ { kind: 'assign', file, line: 274, column: 9, text: 'replica.cluster.cib.now := now', field: 'replica' },
+  /* 278 */ { kind: 'where', file, line: 276, column: 42, text: 'theirs == ring' },
+  /* 279 */ { kind: 'where', file, line: 278, column: 40, text: 'theirs == ring' },
+  /* 280 */ { kind: 'assign', file, line: 287, column: 9, text: 'awaitingNodes := false', field: 'waits' },
+  /* 281 */ { kind: 'assign', file, line: 288, column: 9, text: 'fresh := false', field: 'fresh' },
+  /* 282 */ { kind: 'when', file: 'spec/cluster/controller/results.mu', line: 106, column: 10, text: 'job.interval == 0 or mustRecord(own, job, ending) or isNewFailure(own, job, ending) and awaitsStop(job)', reason: 'the result of the recurring operation is unchanged' },
+  /* 283 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 108, column: 5, text: 'own := afterResult(own, job, ending)', field: 'own' },
+  /* 284 */ { kind: 'if', file: 'spec/cluster/controller/results.mu', line: 122, column: 8, text: 'done and action != "on"' },
+  /* 285 */ { kind: 'assign', file: 'spec/cluster/controller/results.mu', line: 122, column: 34, text: 'fenced := fenced + { node }', field: 'fenced' },
+  /* 286 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 11, column: 26, text: 'rebooting[node] := ring.seq', field: 'rebooting' },
+  /* 287 */ { kind: 'when', file: 'spec/cluster/controller/reboots.mu', line: 13, column: 10, text: 'node in rebooting and node in members', reason: 'no reboot of a member awaits confirmation' },
+  /* 288 */ { kind: 'if', file: 'spec/cluster/controller/reboots.mu', line: 17, column: 8, text: 'get(rebooting, node) ?? ring.seq < ring.seq and node in members' },
+  /* 289 */ { kind: 'assign', file: 'spec/cluster/controller/reboots.mu', line: 20, column: 5, text: 'rebooting := rebooting - { node }', field: 'rebooting' },
+  /* 290 */ { kind: 'when', file, line: 308, column: 10, text: 'members != {} and self == min(members)', reason: 'only the member with the lowest id sends this' },
+  /* 291 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 23, column: 42, text: 'node in keys(replica.cluster.hosts & online())' },
+  /* 292 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 27, column: 33, text: 'node not in online()' },
+  /* 293 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 28, column: 33, text: 'node in keys(replica.cluster.hosts)' },
+  /* 294 */ { kind: 'where', file: 'spec/cluster/controller/requests.mu', line: 29, column: 39, text: 'node in keys(replica.cluster.hosts)' },
+  /* 295 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 35, column: 8, text: 'not (order is SetTicket(_, _, _) or order is LeaseTicket(_, _, _))' },
+  /* 296 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 85, column: 8, text: 'tickets != replica.cluster.cib.tickets' },
+  /* 297 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 86, column: 5, text: 'replica.cluster.cib.tickets := tickets', field: 'replica' },
+  /* 298 */ { kind: 'if', file: 'spec/cluster/controller/requests.mu', line: 87, column: 8, text: 'phase == Acting' },
+  /* 299 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 91, column: 10, text: 'written != attributes', reason: 'nothing has changed' },
+  /* 300 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 93, column: 5, text: 'attributes := written', field: 'attributes' },
+  /* 301 */ { kind: 'when', file: 'spec/cluster/controller/requests.mu', line: 94, column: 10, text: 'phase == Acting', reason: 'the first transition on this ring will use them' },
+  /* 302 */ { kind: 'assign', file: 'spec/cluster/controller/requests.mu', line: 100, column: 5, text: 'restarting := completing', field: 'restarting' },
+  /* 303 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 49, column: 5, text: 'replica.cluster.cib.nodes[h] := asOnline(replica.cluster.cib.nodes[h], theirs)', field: 'replica' },
+  /* 304 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 52, column: 5, text: 'fenced := fenced - { node }', field: 'fenced' },
+  /* 305 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 54, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 306 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 60, column: 10, text: 'node in keys(replica.cluster.hosts)', reason: 'the satellite was removed from the CIB' },
+  /* 307 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 63, column: 8, text: 'ringProtocol >= gateProtocol' },
+  /* 308 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 66, column: 5, text: 'replica.cluster.cib.nodes[h] := asLost(replica.cluster.cib.nodes[h])', field: 'replica' },
+  /* 309 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 68, column: 10, text: 'hostOf(steps[min(ids)]) == Some(h)' },
+  /* 310 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 70, column: 5, text: 'awaitingSatellites := true', field: 'held' },
+  /* 311 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 76, column: 5, text: 'seen := seen + { n: ring.seq for n in nodes }', field: 'seen' },
+  /* 312 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 77, column: 5, text: 'asOf := asOf + { n: ring.seq for n in nodes }', field: 'asOf' },
+  /* 313 */ { kind: 'when', file: 'spec/cluster/controller/satellites.mu', line: 92, column: 10, text: 'awaitingSatellites or without != inGracePeriod', reason: 'transitions are not suspended' },
+  /* 314 */ { kind: 'if', file: 'spec/cluster/controller/satellites.mu', line: 93, column: 8, text: 'without != inGracePeriod' },
+  /* 315 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 96, column: 5, text: 'awaitingSatellites := false', field: 'held' },
+  /* 316 */ { kind: 'assign', file: 'spec/cluster/controller/satellites.mu', line: 97, column: 5, text: 'inGracePeriod := without', field: 'unheard' },
+  /* 317 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 17, column: 10, text: 'order == RequestShutdown', reason: 'the request is not a shutdown' },
+  /* 318 */ { kind: 'if', file: 'spec/cluster/controller/shutdown.mu', line: 37, column: 8, text: 'phase == Acting and underWay()' },
+  /* 319 */ { kind: 'when', file: 'spec/cluster/controller/shutdown.mu', line: 47, column: 10, text: 'id == shutdownBarrierId', reason: 'the answer is for the runtime' },
+  /* 320 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 70, column: 8, text: 'phase == Acting' },
+  /* 321 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 74, column: 10, text: 'phase == Acting and self == senior()', reason: 'the ring has changed since the request' },
+  /* 322 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 78, column: 8, text: 'awaitingTime or isOutdatedAt(cib, now) or dated != locks or expiredAt(cib, locks, now.utc) != {}' },
+  /* 323 */ { kind: 'if', file: 'spec/cluster/controller/time.mu', line: 81, column: 8, text: 'isExpiryDue(reading.utc)' },
+  /* 324 */ { kind: 'when', file: 'spec/cluster/controller/time.mu', line: 83, column: 10, text: 'calendarOf(cib) != None or expiriesOf(cib, dated) != {} or expiring != {}', reason: 'nothing depends on the time' },
+  /* 325 */ { kind: 'when', file: 'spec/cluster/controller/replanning.mu', line: 42, column: 10, text: 'phase == Acting', reason: 'a new ring gets a transition anyway' },
+  /* 326 */ { kind: 'if', file: 'spec/cluster/controller/plan-digests.mu', line: 46, column: 8, text: 'dissenter != None' },
+  /* 327 */ { kind: 'assign', file: 'spec/cluster/controller/transition.mu', line: 32, column: 33, text: 'ringProtocol := protocol', field: 'ringProtocol' },
 ]
 
 const rules: Rules<ControllerConfig, ControllerState> = {
@@ -4036,6 +4082,7 @@ const rules: Rules<ControllerConfig, ControllerState> = {
     },
     { name: 'barred', shape: { kind: 'set', of: { kind: 'text' } }, durable: false, phases: ['Acting'] },
     { name: 'unfencingFailed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
+    { name: 'deadManFailed', shape: { kind: 'bool' }, durable: false, phases: ['Acting'] },
     {
       name: 'fencing',
       shape: { kind: 'map', key: { kind: 'node' }, of: RequestShape },
@@ -4147,7 +4194,7 @@ export const Controller: Machine<ControllerConfig, ControllerState, {
   kind: 'machine',
   name: 'Controller',
   module: 'cluster/controller',
-  hash: 'c20e1be02b093c37f05df4c264bc109c7530626aaa6851b87c16691c91431949',
+  hash: '2de48abf504b5a59c94bc4c96ec8f8f7968bd4c50bdf6dc0ef4c8a17651c07a4',
   config: settingsOfController.fields,
   phases: ['Waiting', 'Acting'],
   state: rules.state,

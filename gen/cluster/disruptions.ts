@@ -93,7 +93,7 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  * **A healthy resource is stopped, demoted or moved, and a node is fenced, only if the scheduler would do so given the true state of
  * the machines** (`NoNeedlessDisruption`). `cluster/dry-runs` has the second half of the guarantee.
  *
- * Assumptions, besides those of `cluster/properties`:
+ * src/docs/run/assumptions.md has the assumptions. The terms mean the following:
  *
  * - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
  * fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
@@ -102,28 +102,25 @@ import { type Regular, RegularShape } from '../totem/types.ts'
  * - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
  * again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
  * result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
- * - An operator refreshes an unmanaged resource whose parameters have changed only after restarting it by hand (see `cluster/cleanup`).
- * - A state folder is not lost or replaced by an older copy while the node's resources run. The node may then not know their
- * parameters, and restart them.
  * - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
  */
 
 const file = 'spec/cluster/disruptions.mu'
 const { itemAt, replaceAt, valueAt } = partialOps(file)
 
-/** spec/cluster/disruptions.mu:33 */
+/** spec/cluster/disruptions.mu:30 */
 export type TrueRole = 'Inactive' | 'Running' | 'Primary'
 
 /**
  * The true state of an instance on a machine. `hasFailed`: its agent has failed there
  * before, so a record of that is true. `definition` labels the parameters that it runs with. The environment gives the label of the
- * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:38)
+ * configured parameters in the resource's meta-attribute `definition`. (spec/cluster/disruptions.mu:35)
  */
 export type Condition = Rec & { readonly role: TrueRole; readonly hasFailed: boolean; readonly definition: string }
 
 /**
  * The true state of an instance. It is `None` if the instance has failed, or has changed in a way that the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:41)
+ * (spec/cluster/disruptions.mu:38)
  */
 export type ConditionChanged = Rec & {
   readonly kind: 'ConditionChanged'
@@ -132,13 +129,13 @@ export type ConditionChanged = Rec & {
   readonly condition: Condition | null
 }
 
-/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:43) */
+/** A fault may have made these machines unreachable for other nodes. (spec/cluster/disruptions.mu:40) */
 export type ContactLost = Rec & { readonly kind: 'ContactLost'; readonly machines: SortedSet<NodeId> }
 
-/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:45) */
+/** The faults have ended long enough ago for all nodes to be members again. (spec/cluster/disruptions.mu:42) */
 export type ContactRestored = Rec & { readonly kind: 'ContactRestored' }
 
-/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:50) */
+/** An action that interrupts a service on a node. `Stops` includes a move. (spec/cluster/disruptions.mu:47) */
 export type Disruption =
   | Rec & { readonly kind: 'Stops'; readonly node: NodeId; readonly instance: Instance }
   | Rec & { readonly kind: 'Demotes'; readonly node: NodeId; readonly instance: Instance }
@@ -146,7 +143,7 @@ export type Disruption =
 
 /**
  * The verdict on a transition: its disruptions that the true state would not have caused, and the nodes that it may rightly fence.
- * (spec/cluster/disruptions.mu:172)
+ * (spec/cluster/disruptions.mu:169)
  */
 export type Review = Rec & {
   readonly place: Place
@@ -244,7 +241,7 @@ const History$ = maker<History>(
 )
 const Review$ = maker<Review>('place', 'needless', 'rightlyFenced')
 
-/** spec/cluster/disruptions.mu:55 */
+/** spec/cluster/disruptions.mu:52 */
 export function disruptionBy(node: NodeId, job: Job): Disruption | null {
   const instance = Instance$({ name: job.name, number: job.number })
   return among<string>(job.task, taskStop, taskMigrateTo)
@@ -252,7 +249,7 @@ export function disruptionBy(node: NodeId, job: Job): Disruption | null {
     : job.task === taskDemote ? Demotes$({ kind: 'Demotes', node, instance }) : null
 }
 
-/** spec/cluster/disruptions.mu:63 */
+/** spec/cluster/disruptions.mu:60 */
 export function disruptionsIn(transition: Transition, cluster: Cluster): SortedSet<Disruption> {
   const nodes = mapOf<number, NodeId>(pairs(cluster.hosts).map(([n, h]) => [h, n] as const))
   let all: SortedSet<Disruption> = emptySet<Disruption>()
@@ -262,7 +259,7 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
       if (it.kind === 'Runs') {
         const { host: h2, job } = it
         if (has(nodes, h2)) {
-          const one = disruptionBy(valueAt(nodes, h2, '68:23'), job)
+          const one = disruptionBy(valueAt(nodes, h2, '65:23'), job)
           if (one !== null) {
             all = union(all, setOf<Disruption>([one]))
           } else {}
@@ -277,10 +274,10 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
     matched2: {
       if (it2.kind === 'Fences') {
         const { host: h3, action } = it2
-        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '70:92'))) {
+        if (action !== 'on' && has(nodes, h3) && isOnline(itemAt(cluster.cib.nodes, h3, '67:92'))) {
           all = union(
             all,
-            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '71:35') })]),
+            setOf<Disruption>([FencesMember$({ kind: 'FencesMember', node: valueAt(nodes, h3, '68:35') })]),
           )
           break matched2
         }
@@ -293,14 +290,14 @@ export function disruptionsIn(transition: Transition, cluster: Cluster): SortedS
   return all
 }
 
-/** spec/cluster/disruptions.mu:79 */
+/** spec/cluster/disruptions.mu:76 */
 export function hasSucceeded(o: Outcome): boolean {
   return o.status === statusDone &&
     (o.code === o.expected ||
       o.task === taskMonitor && o.interval === 0 && among<number>(o.code, exitOk, exitNotRunning, exitPromoted))
 }
 
-/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:87) */
+/** The role that a history shows, or `None` if it ends with a failure. (spec/cluster/disruptions.mu:84) */
 export function recordedRole(entries: List<Outcome>): TrueRole | null {
   const o = last(entries)
   if (o === null) return 'Inactive'
@@ -311,7 +308,7 @@ export function recordedRole(entries: List<Outcome>): TrueRole | null {
         : o.code === exitPromoted || o.task === taskPromote ? 'Primary' : 'Running'
 }
 
-/** The operation that would have led to a role. (spec/cluster/disruptions.mu:97) */
+/** The operation that would have led to a role. (spec/cluster/disruptions.mu:94) */
 export function entryFor(role: TrueRole): Outcome {
   return Outcome$({
     task: role === 'Primary' ? taskPromote : role === 'Running' ? taskStart : taskStop,
@@ -330,7 +327,7 @@ export function entryFor(role: TrueRole): Outcome {
 
 /**
  * Corrects a history where it contradicts the truth. `configured` labels the parameters in the CIB.
- * (spec/cluster/disruptions.mu:113)
+ * (spec/cluster/disruptions.mu:110)
  */
 export function correct(history: History, truth: Condition, configured: string): History {
   let history2: History = history
@@ -348,7 +345,7 @@ export function correct(history: History, truth: Condition, configured: string):
 
 /**
  * The instances with an operation in flight, whose true state the cluster cannot know yet.
- * (spec/cluster/disruptions.mu:122)
+ * (spec/cluster/disruptions.mu:119)
  */
 export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   return setOf<Instance>(
@@ -358,7 +355,7 @@ export function inFlightOn(node: NodeEntry): SortedSet<Instance> {
   )
 }
 
-/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:130) */
+/** Corrects the histories and fail counts of an online node. (spec/cluster/disruptions.mu:127) */
 export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Instance, Condition | null>): NodeEntry {
   let node2: NodeEntry = node
   let own: Own = nodeHistoryOf(node2)
@@ -370,8 +367,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
             const at2 = first(
               new List<number>(
                 indices(own.histories).items.filter(
-                  i => itemAt(own.histories, i, '139:19').name === r.name &&
-                    itemAt(own.histories, i, '139:55').number === instance.number
+                  i => itemAt(own.histories, i, '136:19').name === r.name &&
+                    itemAt(own.histories, i, '136:55').number === instance.number
                 ),
               ),
             )
@@ -391,8 +388,8 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
                 histories: replaceAt(
                   own.histories,
                   at2,
-                  correct(itemAt(own.histories, at2, '152:30'), known, label),
-                  '152:22',
+                  correct(itemAt(own.histories, at2, '149:30'), known, label),
+                  '149:22',
                 ),
               })
             } else {
@@ -420,13 +417,13 @@ export function correctNode(node: NodeEntry, cib: Cib, conditions: SortedMap<Ins
 
 /**
  * Whether a node is unseen or has shut down. Startup fencing applies to the first, and the second may have left resources active.
- * (spec/cluster/disruptions.mu:169)
+ * (spec/cluster/disruptions.mu:166)
  */
 export function isDown(node: NodeEntry): boolean {
   return node.peer === null || isClean(node) && size(activeIn(nodeHistoryOf(node))) !== 0
 }
 
-/** spec/cluster/disruptions.mu:174 */
+/** spec/cluster/disruptions.mu:171 */
 export function reviewOf(
   transition: Transition,
   cluster: Cluster,
@@ -443,11 +440,11 @@ export function reviewOf(
           cib.nodes,
           h,
           correctNode(
-            itemAt(cib.nodes, h, '181:19'),
+            itemAt(cib.nodes, h, '178:19'),
             cluster.cib,
-            dropKeys(valueAt(truth, n, '181:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '181:68'))),
+            dropKeys(valueAt(truth, n, '178:46'), inFlightOn(itemAt(cluster.cib.nodes, h, '178:68'))),
           ),
-          '181:7',
+          '178:7',
         ),
       })
     }
@@ -461,7 +458,7 @@ export function reviewOf(
       n2 => has(without(planned, needless), FencesMember$({ kind: 'FencesMember', node: n2 })),
     ),
     setOf<NodeId>(
-      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '189:52'))).map(([n3, h2]) => n3),
+      pairs(cluster.hosts).filter(([n3, h2]) => isDown(itemAt(cluster.cib.nodes, h2, '186:52'))).map(([n3, h2]) => n3),
     ),
   )
   return Review$({ place, needless, rightlyFenced: fenced })
@@ -542,7 +539,7 @@ function react(name: string): Reaction<NoNeedlessDisruptionWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/disruptions.mu:210 */
+/** spec/cluster/disruptions.mu:207 */
 function onConditionChanged(
   x: NoNeedlessDisruptionWork,
   { machine, instance, condition }: ConditionChanged,
@@ -562,13 +559,13 @@ function onConditionChanged(
   )
 }
 
-/** spec/cluster/disruptions.mu:213 */
+/** spec/cluster/disruptions.mu:210 */
 function onPoweredOff(x: NoNeedlessDisruptionWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.truth = x.wrote(3, dropKeys(state.truth, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/disruptions.mu:214 */
+/** spec/cluster/disruptions.mu:211 */
 function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node: NodeId): void {
   const { state } = x
   const joined = without(members, get(state.peers, node) ?? emptySet<NodeId>())
@@ -578,7 +575,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
       put(
         state.calls,
         node,
-        mapValues(valueAt(state.calls, node, '217:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
+        mapValues(valueAt(state.calls, node, '214:73'), (valid, t) => valid && subset(joined, setOf<NodeId>([t]))),
       ),
     )
   }
@@ -590,7 +587,7 @@ function onRegular(x: NoNeedlessDisruptionWork, { ring, members }: Regular, node
   state.reviews = x.wrote(9, dropKeys(state.reviews, setOf<NodeId>([node])))
 }
 
-/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:225) */
+/** The daemon may have been the only one to know of a fencing. (spec/cluster/disruptions.mu:222) */
 function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.rings = x.wrote(10, dropKeys(state.rings, setOf<NodeId>([node])))
@@ -603,7 +600,7 @@ function onCrash(x: NoNeedlessDisruptionWork, node: NodeId): void {
 /**
  * The first member to compute a transition has it reviewed, because none of its actions has begun by then. Nodes that have moved on
  * to another ring may have acted since, so their part of the status is left as it is.
- * (spec/cluster/disruptions.mu:235)
+ * (spec/cluster/disruptions.mu:232)
  */
 function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: Planned, node: NodeId): void {
   const { state } = x
@@ -636,10 +633,10 @@ function onPlanned(x: NoNeedlessDisruptionWork, { transition, cluster, place }: 
       ),
     ),
   )
-  suspect(x, without(valueAt(state.reviews, node, '245:13').rightlyFenced, state.rebooted))
+  suspect(x, without(valueAt(state.reviews, node, '242:13').rightlyFenced, state.rebooted))
 }
 
-/** spec/cluster/disruptions.mu:247 */
+/** spec/cluster/disruptions.mu:244 */
 function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId): void {
   const { state } = x
   if (!x.asked(15, disruptionBy(node, job) !== null)) return x.refuse(15) // the action interrupts nothing
@@ -652,12 +649,12 @@ function onExecute(x: NoNeedlessDisruptionWork, { job }: Execute, node: NodeId):
       const healthy = pairs(conditions).some(
         ([instance, known]) => same(instance, Instance$({ name: job.name, number: job.number })) && known !== null
       )
-      x.assert(18, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '253:57').needless, action))
+      x.assert(18, 'noNeedlessStop', !healthy || !has(valueAt(state.reviews, node, '250:57').needless, action))
     } else {}
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:260 */
+/** spec/cluster/disruptions.mu:257 */
 function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, node: NodeId): void {
   const { state } = x
   suspect(x, machines)
@@ -673,19 +670,19 @@ function onContactLost(x: NoNeedlessDisruptionWork, { machines }: ContactLost, n
   )
 }
 
-/** spec/cluster/disruptions.mu:264 */
+/** spec/cluster/disruptions.mu:261 */
 function onContactRestored(x: NoNeedlessDisruptionWork, node: NodeId): void {
   const { state } = x
   state.suspects = x.wrote(20, emptySet<NodeId>())
   state.rebooted = x.wrote(21, emptySet<NodeId>())
 }
 
-/** spec/cluster/disruptions.mu:268 */
+/** spec/cluster/disruptions.mu:265 */
 function onFencingOrdered(x: NoNeedlessDisruptionWork, { node: target }: FencingOrdered, node: NodeId): void {
   suspect(x, setOf<NodeId>([target]))
 }
 
-/** spec/cluster/disruptions.mu:269 */
+/** spec/cluster/disruptions.mu:266 */
 function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }: FencingWanted, node: NodeId): void {
   const { state } = x
   state.unfencing = x.wrote(
@@ -696,16 +693,16 @@ function onFencingWanted(x: NoNeedlessDisruptionWork, { node: target, request }:
   )
 }
 
-/** An attempt begins with this query. (spec/cluster/disruptions.mu:273) */
+/** An attempt begins with this query. (spec/cluster/disruptions.mu:270) */
 function onSurvey(x: NoNeedlessDisruptionWork, { node: target }: Survey, node: NodeId): void {
   const { state } = x
   if (!x.asked(23, !has(state.unfencing, target))) return x.refuse(23) // unfencing disturbs nothing
-  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '275:49').rightlyFenced, target)
+  const rightly = has(state.reviews, node) && has(valueAt(state.reviews, node, '272:49').rightlyFenced, target)
   x.assert(24, 'noNeedlessFencing', rightly || has(union(state.suspects, state.rebooted), target))
   x.assert(25, 'fencedOnce', rightly || !has(state.rebooted, target))
 }
 
-/** spec/cluster/disruptions.mu:279 */
+/** spec/cluster/disruptions.mu:276 */
 function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(26, action === 'reboot')) {
@@ -720,14 +717,14 @@ function onShoot(x: NoNeedlessDisruptionWork, { node: target, action }: Shoot, n
   }
 }
 
-/** spec/cluster/disruptions.mu:282 */
+/** spec/cluster/disruptions.mu:279 */
 function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot, node: NodeId): void {
   const { state } = x
   if (!x.asked(28, get(state.calls, node) !== null)) return x.refuse(28) // the call was no reboot
   const targets = get(state.calls, node)
   if (targets !== null) {
     if (!x.asked(29, has(targets, target))) return x.refuse(29) // the call was no reboot
-    if (x.asked(30, done2 && valueAt(targets, target, '284:17'))) {
+    if (x.asked(30, done2 && valueAt(targets, target, '281:17'))) {
       state.suspects = x.wrote(31, without(state.suspects, setOf<NodeId>([target])))
       state.rebooted = x.wrote(32, union(state.rebooted, setOf<NodeId>([target])))
     }
@@ -743,7 +740,7 @@ function onShot(x: NoNeedlessDisruptionWork, { node: target, done: done2 }: Shot
   } else {}
 }
 
-/** spec/cluster/disruptions.mu:256 */
+/** spec/cluster/disruptions.mu:253 */
 function suspect(x: NoNeedlessDisruptionWork, machines: SortedSet<NodeId>): void {
   const { state } = x
   state.suspects = x.wrote(0, union(state.suspects, machines))
@@ -757,40 +754,40 @@ const settings: Settings<NoNeedlessDisruptionConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 257, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
-  /* 1 */ { kind: 'assign', file, line: 258, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
-  /* 2 */ { kind: 'assign', file, line: 211, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
-  /* 3 */ { kind: 'assign', file, line: 213, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
-  /* 4 */ { kind: 'if', file, line: 216, column: 8, text: 'node in calls' },
-  /* 5 */ { kind: 'assign', file, line: 217, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
-  /* 6 */ { kind: 'if', file, line: 219, column: 8, text: 'joined != {}' },
-  /* 7 */ { kind: 'assign', file, line: 220, column: 5, text: 'peers[node] := members', field: 'peers' },
-  /* 8 */ { kind: 'assign', file, line: 221, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 222, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 10 */ { kind: 'assign', file, line: 226, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 11 */ { kind: 'assign', file, line: 227, column: 5, text: 'peers := peers - { node }', field: 'peers' },
-  /* 12 */ { kind: 'assign', file, line: 228, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
-  /* 13 */ { kind: 'assign', file, line: 229, column: 5, text: 'calls := calls - { node }', field: 'calls' },
-  /* 14 */ { kind: 'assign', file, line: 241, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
-  /* 15 */ { kind: 'when', file, line: 248, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
-  /* 16 */ { kind: 'when', file, line: 248, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
-  /* 17 */ { kind: 'when', file, line: 249, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
-  /* 18 */ { kind: 'assert', file, line: 253, column: 28, text: 'not healthy or action not in reviews[node].needless' },
-  /* 19 */ { kind: 'assign', file, line: 262, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
-  /* 20 */ { kind: 'assign', file, line: 265, column: 5, text: 'suspects := {}', field: 'suspects' },
-  /* 21 */ { kind: 'assign', file, line: 266, column: 5, text: 'rebooted := {}', field: 'rebooted' },
-  /* 22 */ { kind: 'assign', file, line: 270, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
-  /* 23 */ { kind: 'when', file, line: 274, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
-  /* 24 */ { kind: 'assert', file, line: 276, column: 31, text: 'rightly or target in suspects + rebooted' },
-  /* 25 */ { kind: 'assert', file, line: 277, column: 24, text: 'rightly or target not in rebooted' },
-  /* 26 */ { kind: 'if', file, line: 280, column: 8, text: 'action == "reboot"' },
-  /* 27 */ { kind: 'assign', file, line: 280, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
-  /* 28 */ { kind: 'when', file, line: 283, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
-  /* 29 */ { kind: 'when', file, line: 283, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
-  /* 30 */ { kind: 'if', file, line: 284, column: 8, text: 'done and targets[target]' },
-  /* 31 */ { kind: 'assign', file, line: 285, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
-  /* 32 */ { kind: 'assign', file, line: 286, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
-  /* 33 */ { kind: 'assign', file, line: 288, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
+  /* 0 */ { kind: 'assign', file, line: 254, column: 5, text: 'suspects := suspects + machines', field: 'suspects' },
+  /* 1 */ { kind: 'assign', file, line: 255, column: 5, text: 'rebooted := rebooted - machines', field: 'rebooted' },
+  /* 2 */ { kind: 'assign', file, line: 208, column: 5, text: 'truth[machine] := (get(truth, machine) ?? {}) + { instance: condition }', field: 'truth' },
+  /* 3 */ { kind: 'assign', file, line: 210, column: 36, text: 'truth := truth - { machine }', field: 'truth' },
+  /* 4 */ { kind: 'if', file, line: 213, column: 8, text: 'node in calls' },
+  /* 5 */ { kind: 'assign', file, line: 214, column: 7, text: 'calls[node] := { t: valid and joined subset { t } for t, valid in calls[node] }', field: 'calls' },
+  /* 6 */ { kind: 'if', file, line: 216, column: 8, text: 'joined != {}' },
+  /* 7 */ { kind: 'assign', file, line: 217, column: 5, text: 'peers[node] := members', field: 'peers' },
+  /* 8 */ { kind: 'assign', file, line: 218, column: 5, text: 'rings[node] := ring.seq', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 219, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 10 */ { kind: 'assign', file, line: 223, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 11 */ { kind: 'assign', file, line: 224, column: 5, text: 'peers := peers - { node }', field: 'peers' },
+  /* 12 */ { kind: 'assign', file, line: 225, column: 5, text: 'reviews := reviews - { node }', field: 'reviews' },
+  /* 13 */ { kind: 'assign', file, line: 226, column: 5, text: 'calls := calls - { node }', field: 'calls' },
+  /* 14 */ { kind: 'assign', file, line: 238, column: 5, text: 'reviews[node] := match first(earlier) { Some(review) => review None => reviewOf(transition, cluster, place, truth - { n for n, seq in rings where seq != place.ring.seq }) }', field: 'reviews' },
+  /* 15 */ { kind: 'when', file, line: 245, column: 10, text: 'disruptionBy(node, job) is Some(action) and node in reviews', reason: 'the action interrupts nothing' },
+  /* 16 */ { kind: 'when', file, line: 245, column: 54, text: 'node in reviews', reason: 'the action interrupts nothing' },
+  /* 17 */ { kind: 'when', file, line: 246, column: 10, text: 'get(truth, node) is Some(conditions)', reason: 'nothing is known to run on the machine' },
+  /* 18 */ { kind: 'assert', file, line: 250, column: 28, text: 'not healthy or action not in reviews[node].needless' },
+  /* 19 */ { kind: 'assign', file, line: 259, column: 5, text: 'calls := { n: targets + { t: false for t in keys(targets) & machines } for n, targets in calls }', field: 'calls' },
+  /* 20 */ { kind: 'assign', file, line: 262, column: 5, text: 'suspects := {}', field: 'suspects' },
+  /* 21 */ { kind: 'assign', file, line: 263, column: 5, text: 'rebooted := {}', field: 'rebooted' },
+  /* 22 */ { kind: 'assign', file, line: 267, column: 5, text: 'unfencing := if request.action == "on" then unfencing + { target } else unfencing - { target }', field: 'unfencing' },
+  /* 23 */ { kind: 'when', file, line: 271, column: 10, text: 'target not in unfencing', reason: 'unfencing disturbs nothing' },
+  /* 24 */ { kind: 'assert', file, line: 273, column: 31, text: 'rightly or target in suspects + rebooted' },
+  /* 25 */ { kind: 'assert', file, line: 274, column: 24, text: 'rightly or target not in rebooted' },
+  /* 26 */ { kind: 'if', file, line: 277, column: 8, text: 'action == "reboot"' },
+  /* 27 */ { kind: 'assign', file, line: 277, column: 29, text: 'calls[node] := (get(calls, node) ?? {}) + { target: true }', field: 'calls' },
+  /* 28 */ { kind: 'when', file, line: 280, column: 10, text: 'get(calls, node) is Some(targets) and target in targets', reason: 'the call was no reboot' },
+  /* 29 */ { kind: 'when', file, line: 280, column: 48, text: 'target in targets', reason: 'the call was no reboot' },
+  /* 30 */ { kind: 'if', file, line: 281, column: 8, text: 'done and targets[target]' },
+  /* 31 */ { kind: 'assign', file, line: 282, column: 7, text: 'suspects := suspects - { target }', field: 'suspects' },
+  /* 32 */ { kind: 'assign', file, line: 283, column: 7, text: 'rebooted := rebooted + { target }', field: 'rebooted' },
+  /* 33 */ { kind: 'assign', file, line: 285, column: 5, text: 'calls := if size(targets) == 1 then calls - { node } else calls + { node: targets - { target } }', field: 'calls' },
 ]
 
 const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
@@ -825,12 +822,12 @@ const rules: Rules<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   draft: (before, write) => produce<NoNeedlessDisruptionState, Open<NoNeedlessDisruptionState>>(before, write),
 }
 
-/** spec/cluster/disruptions.mu:193 */
+/** spec/cluster/disruptions.mu:190 */
 export const NoNeedlessDisruption: Machine<NoNeedlessDisruptionConfig, NoNeedlessDisruptionState> = {
   kind: 'monitor',
   name: 'NoNeedlessDisruption',
   module: 'cluster/disruptions',
-  hash: '536b0d6c00cf93d31a02343f21aca99322da5e50d153aec3c74d76fce1d48228',
+  hash: 'fb0e562f757fa78f24ddf743ec36108abb980695d2bc8590dc92fa235e9216cb',
   config: settings.fields,
   phases: [],
   state: rules.state,

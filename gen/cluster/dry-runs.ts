@@ -219,7 +219,7 @@ export const DryRunHolds: Machine<DryRunHoldsConfig, DryRunHoldsState> = {
   kind: 'monitor',
   name: 'DryRunHolds',
   module: 'cluster/dry-runs',
-  hash: 'd6b6bd7ac3866cc9eb84193a4663aae2987ea92c9acfdd17755e736477c809dd',
+  hash: '9def2fccf02e9f3bc8aedbc2328dd03fc352e039a445ba762a40d18febb5d109',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -467,7 +467,7 @@ export const Executor: Machine<ExecutorConfig, ExecutorState, {
   kind: 'machine',
   name: 'Executor',
   module: 'cluster/executor',
-  hash: 'f8175ddeaeb371a42570eea29364ee177dfbc4c318dffd8a1a27417d4ccca43c',
+  hash: '12fb2ea85d62dc737c1c8bbc40ddfc5c4a78a55725826692a3ae324d99c8c896',
   config: settings.fields,
   phases: [],
   state: rules.state,

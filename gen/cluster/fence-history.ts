@@ -418,7 +418,7 @@ export const FenceHistory: Machine<FenceHistoryConfig, FenceHistoryState, {
   kind: 'machine',
   name: 'FenceHistory',
   module: 'cluster/fence-history',
-  hash: '25a36d27e624ee8dcc641085ee5a7a26acf8832eb2800c00c96e2891ea5938d5',
+  hash: '043ea9ef4df77b676c064d874726348d99b995ef597ea21231ef137ca609295e',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -220,7 +220,6 @@ const SwitchOnsInFlight$ = maker<CibWord>('kind', 'ring', 'calls')
 const Announce$ = maker<Announce>('kind', 'word')
 const Proposal$ = maker<Proposal>('call', 'deserted', 'awaited')
 const SwitchOnConsent$ = maker<CibWord>('kind', 'ring', 'call')
-const SwitchOnEnded$ = maker<CibWord>('kind', 'node')
 const UnfencingOverruled$ = maker<UnfencingOverruled>('kind', 'node')
 const Fenced$ = maker<CibWord>('kind', 'node', 'done', 'succeeded')
 const UnfencingPassed$ = maker<CibWord>('kind', 'ring', 'node', 'succeeded')
@@ -231,6 +230,7 @@ const SwitchingOn$ = maker<SwitchingOn>('kind', 'nodes')
 const ConsentAsked$ = maker<ConsentAsked>('kind', 'node')
 const SwitchOnProposed$ = maker<CibWord>('kind', 'ring', 'call')
 const SwitchOnDecided$ = maker<SwitchOnDecided>('kind', 'node', 'allowed')
+const SwitchOnEnded$ = maker<CibWord>('kind', 'node')
 const QuerySwitchingOff$ = maker<QuerySwitchingOff>('kind', 'proposal')
 const FencingWithdrawn$ = maker<FencingWithdrawn>('kind', 'node')
 const Rotation$ = maker<Rotation>('request', 'fencers', 'succeeded', 'failed', 'tried')
@@ -243,6 +243,8 @@ export interface FenceSchedulerConfig {
 }
 
 export interface FenceSchedulerState {
+  /** `currentCalls` and `inheritedCalls`, for the next daemon. */
+  readonly storedCalls: SortedSet<SwitchOn>
   /** The current ring. */
   readonly formed: Ring | null
   /** Its members. */
@@ -273,6 +275,10 @@ export interface FenceSchedulerState {
   readonly currentCalls: SortedSet<SwitchOn>
   /** The calls from earlier rings that may still be in flight. */
   readonly inheritedCalls: SortedSet<SwitchOn>
+  /** Those of them that an earlier daemon of this node made. Nothing reports their end. */
+  readonly orphanedCalls: SortedSet<SwitchOn>
+  /** The members that have joined while calls were inherited, until all have reported. */
+  readonly newcomers: SortedSet<NodeId>
   readonly armed: SortedSet<Named>
 }
 
@@ -289,6 +295,7 @@ const callTimeout = (call: SwitchOn): CallTimeout => callTimeout$({ kind: 'callT
 /** The state before `start`. */
 function fresh(): FenceSchedulerState {
   return {
+    storedCalls: emptySet<SwitchOn>(),
     formed: null,
     joined: emptySet<NodeId>(),
     incarnations: emptyMap<NodeId, number>(),
@@ -303,6 +310,8 @@ function fresh(): FenceSchedulerState {
     proposed: emptyMap<NodeId, boolean>(),
     currentCalls: emptySet<SwitchOn>(),
     inheritedCalls: emptySet<SwitchOn>(),
+    orphanedCalls: emptySet<SwitchOn>(),
+    newcomers: emptySet<NodeId>(),
     armed: emptySet(),
   }
 }
@@ -310,6 +319,7 @@ function fresh(): FenceSchedulerState {
 /** A state to write to. */
 function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
   return {
+    storedCalls: state.storedCalls,
     formed: state.formed,
     joined: state.joined,
     incarnations: state.incarnations,
@@ -324,6 +334,8 @@ function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
     proposed: state.proposed,
     currentCalls: state.currentCalls,
     inheritedCalls: state.inheritedCalls,
+    orphanedCalls: state.orphanedCalls,
+    newcomers: state.newcomers,
     armed: state.armed,
   }
 }
@@ -331,7 +343,7 @@ function copy(state: FenceSchedulerState): Open<FenceSchedulerState> {
 /** Which handler takes an input of this name, or why none does. */
 function react(name: string): Reaction<FenceSchedulerWork> {
   return match<string, Reaction<FenceSchedulerWork>>(name)
-    .with('start', () => () => {})
+    .with('start', () => x => onStart(x))
     .with('callTimeout', () => (x, { body }) => onCallTimeout(x, body as CallTimeout))
     .with('ProtocolAgreed', () => (x, { body }) => onProtocolAgreed(x, body as ProtocolAgreed))
     .with('Serving', () => (x, { body }) => onServing(x, body as Serving))
@@ -348,26 +360,37 @@ function react(name: string): Reaction<FenceSchedulerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/fencer/consent.mu:45 */
+/** spec/cluster/fencer/consent.mu:40 */
+function onStart(x: FenceSchedulerWork): void {
+  const { state } = x
+  if (!x.asked(45, size(state.storedCalls) !== 0)) return x.refuse(45) // no call was in flight
+  inherit(x, state.storedCalls)
+  publishCalls(x)
+}
+
+/** spec/cluster/fencer/consent.mu:62 */
 function onCallTimeout(x: FenceSchedulerWork, { call }: CallTimeout): void {
   const { state } = x
-  state.inheritedCalls = x.wrote(38, without(state.inheritedCalls, setOf<SwitchOn>([call])))
+  state.inheritedCalls = x.wrote(46, without(state.inheritedCalls, setOf<SwitchOn>([call])))
   x.emit(SwitchOnTimedOut$({ kind: 'SwitchOnTimedOut', call }))
   publishCalls(x)
+  if (!x.asked(47, has(state.orphanedCalls, call))) return x.refuse(47) // no report has waited for this call
+  state.orphanedCalls = x.wrote(48, without(state.orphanedCalls, setOf<SwitchOn>([call])))
+  reportEnd(x, call.node)
 }
 
 /**
  * This precedes the node's status report, and thus any fencing on the new ring.
- * (spec/cluster/fencer/consent.mu:55)
+ * (spec/cluster/fencer/consent.mu:76)
  */
 function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): void {
   const { state } = x
-  state.fencingProtocol = x.wrote(39, protocol)
-  if (!x.asked(40, state.formed !== null)) return x.refuse(40) // there is nothing to pass on
+  state.fencingProtocol = x.wrote(49, protocol)
+  if (!x.asked(50, state.formed !== null)) return x.refuse(50) // there is nothing to pass on
   const ring = state.formed
   if (ring !== null) {
     // there is nothing to pass on
-    if (!x.asked(41, coordinates(x) && size(state.inheritedCalls) !== 0)) return x.refuse(41)
+    if (!x.asked(51, coordinates(x) && size(state.inheritedCalls) !== 0)) return x.refuse(51)
     x.emit(Announce$({
       kind: 'Announce',
       word: SwitchOnsInFlight$({ kind: 'SwitchOnsInFlight', ring, calls: state.inheritedCalls }),
@@ -375,29 +398,30 @@ function onProtocolAgreed(x: FenceSchedulerWork, { protocol }: ProtocolAgreed): 
   } else {}
 }
 
-/** spec/cluster/fencer/consent.mu:60 */
+/** spec/cluster/fencer/consent.mu:81 */
 function onServing(x: FenceSchedulerWork, { quorate }: Serving): void {
   const { state } = x
-  state.ringQuorate = x.wrote(42, quorate)
+  state.ringQuorate = x.wrote(52, quorate)
+  state.newcomers = x.wrote(53, emptySet<NodeId>())
   for (const [node, proposal] of pairs(state.proposals)) {
-    if (x.asked(43, size(proposal.awaited) === 0)) {
+    if (x.asked(54, size(proposal.awaited) === 0)) {
       propose(x, node)
     }
   }
 }
 
-/** spec/cluster/fencer/consent.mu:67 */
+/** spec/cluster/fencer/consent.mu:89 */
 function onSwitchOnWanted(x: FenceSchedulerWork, { proposal, deserted }: SwitchOnWanted): void {
   const { state } = x
   const key = proposal.node
   state.proposals = x.wrote(
-    44,
+    55,
     put(state.proposals, key, Proposal$({ call: proposal, deserted, awaited: emptySet<NodeId>() })),
   )
   propose(x, proposal.node)
 }
 
-/** spec/cluster/fencer/consent.mu:89 */
+/** spec/cluster/fencer/consent.mu:111 */
 function onNotSwitchingOff(x: FenceSchedulerWork, { proposal }: NotSwitchingOff): void {
   const { state } = x
   const ring = state.formed
@@ -406,36 +430,34 @@ function onNotSwitchingOff(x: FenceSchedulerWork, { proposal }: NotSwitchingOff)
   } else {}
 }
 
-/** spec/cluster/fencer/consent.mu:92 */
+/** spec/cluster/fencer/consent.mu:114 */
 function onSwitchOnFinished(x: FenceSchedulerWork, { node }: SwitchOnFinished): void {
   const { state } = x
-  if (!x.asked(45, has(state.proposed, node))) return x.refuse(45) // no member knows of a call
-  state.proposed = x.wrote(46, put(state.proposed, node, false))
-  if (x.asked(47, coordinates(x))) {
-    x.emit(Announce$({ kind: 'Announce', word: SwitchOnEnded$({ kind: 'SwitchOnEnded', node }) }))
-  }
+  if (!x.asked(56, has(state.proposed, node))) return x.refuse(56) // no member knows of a call
+  state.proposed = x.wrote(57, put(state.proposed, node, false))
+  reportEnd(x, node)
 }
 
 /** spec/cluster/fence-scheduler.mu:65 */
 function onRegular(x: FenceSchedulerWork, { ring, members }: Regular): void {
   const { state } = x
   suspendConsent(x, members)
-  state.formed = x.wrote(48, ring)
+  state.formed = x.wrote(58, ring)
   for (const node of keysOf(state.rotations).items) {
     x.cancel(retry(node))
   }
-  state.needed = x.wrote(49, emptyMap<NodeId, Request>())
-  state.ordered = x.wrote(50, emptyMap<NodeId, Request>())
-  state.rotations = x.wrote(51, emptyMap<NodeId, Rotation>())
-  state.rebooters = x.wrote(52, emptyMap<NodeId, NodeId>())
-  state.undelivered = x.wrote(53, emptySet<NodeId>())
-  state.joined = x.wrote(54, members)
+  state.needed = x.wrote(59, emptyMap<NodeId, Request>())
+  state.ordered = x.wrote(60, emptyMap<NodeId, Request>())
+  state.rotations = x.wrote(61, emptyMap<NodeId, Rotation>())
+  state.rebooters = x.wrote(62, emptyMap<NodeId, NodeId>())
+  state.undelivered = x.wrote(63, emptySet<NodeId>())
+  state.joined = x.wrote(64, members)
 }
 
 /** spec/cluster/fence-scheduler.mu:83 */
 function onFencingNeeded(x: FenceSchedulerWork, { requests }: FencingNeeded): void {
   const { state } = x
-  state.needed = x.wrote(55, requests)
+  state.needed = x.wrote(65, requests)
   reconcile(x)
 }
 
@@ -445,12 +467,12 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
   const open = get(state.ordered, node)
   matched: {
     if (open !== null) {
-      if (x.asked(56, coordinates(x) && open.action !== 'on')) {
-        if (x.asked(57, request.action === 'on')) {
+      if (x.asked(66, coordinates(x) && open.action !== 'on')) {
+        if (x.asked(67, request.action === 'on')) {
           x.emit(UnfencingOverruled$({ kind: 'UnfencingOverruled', node }))
         }
         // the open request stands
-        if (!x.asked(58, request.action !== 'on' && !alsoAnswers(open.action, request.action))) return x.refuse(58)
+        if (!x.asked(68, request.action !== 'on' && !alsoAnswers(open.action, request.action))) return x.refuse(68)
         break matched
       }
     }
@@ -458,7 +480,7 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
       break matched
     }
   }
-  state.ordered = x.wrote(59, put(state.ordered, node, request))
+  state.ordered = x.wrote(69, put(state.ordered, node, request))
   reconcile(x)
 }
 
@@ -468,7 +490,7 @@ function onFencingOrdered(x: FenceSchedulerWork, { node, request }: FencingOrder
  */
 function onReappeared(x: FenceSchedulerWork, { node }: Reappeared): void {
   const { state } = x
-  if (x.asked(60, has(keysOf(state.ordered), node))) {
+  if (x.asked(70, has(keysOf(state.ordered), node))) {
     endOrder(x, node)
   }
 }
@@ -481,17 +503,17 @@ function onRetry(x: FenceSchedulerWork, { node }: Retry): void {
 /** spec/cluster/fence-scheduler.mu:156 */
 function onFencingOver(x: FenceSchedulerWork, { node, action, done: done2, succeeded }: FencingOver): void {
   const { self, state } = x
-  if (x.asked(61, done2 && action !== 'on')) {
-    state.undelivered = x.wrote(62, union(state.undelivered, setOf<NodeId>([node])))
+  if (x.asked(71, done2 && action !== 'on')) {
+    state.undelivered = x.wrote(72, union(state.undelivered, setOf<NodeId>([node])))
   }
-  if (x.asked(63, action !== 'on')) {
+  if (x.asked(73, action !== 'on')) {
     x.emit(Announce$({ kind: 'Announce', word: Fenced$({ kind: 'Fenced', node, done: done2, succeeded }) }))
   } else {
     const ring = state.formed
     matched: {
       if (ring !== null) {
         if (x.asked(
-          64,
+          74,
           !done2 && coordinates(x) && has(state.rotations, node) && size(remaining(x, node, self, succeeded)) !== 0,
         )) {
           x.emit(Announce$({
@@ -515,8 +537,8 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched: {
     if (msg.kind === 'Fenced') {
       const { node, done: done2 } = msg
-      if (x.asked(65, done2 && from2 === self)) {
-        state.undelivered = x.wrote(66, without(state.undelivered, setOf<NodeId>([node])))
+      if (x.asked(75, done2 && from2 === self)) {
+        state.undelivered = x.wrote(76, without(state.undelivered, setOf<NodeId>([node])))
         break matched
       }
     }
@@ -527,7 +549,7 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched2: {
     if (msg.kind === 'Fenced') {
       const { node: node2, done: done3, succeeded } = msg
-      if (x.asked(67, done3)) {
+      if (x.asked(77, done3)) {
         x.emit(FencedBy$({ kind: 'FencedBy', fencer: from2, node: node2, succeeded }))
         break matched2
       }
@@ -539,46 +561,46 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   matched3: {
     if (msg.kind === 'Fenced') {
       const { node: node3, done: done4 } = msg
-      if (x.asked(68, !done4 && isUnfencing(x, node3))) {
+      if (x.asked(78, !done4 && isUnfencing(x, node3))) {
         x.ignore('the request was withdrawn')
         break matched3
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node4, done: done5, succeeded: succeeded2 } = msg
-      if (x.asked(69, !done5)) {
+      if (x.asked(79, !done5)) {
         passOn(x, node4, from2, isUndone(x, node4) ? emptySet<Call>() : succeeded2)
         break matched3
       }
     }
     if (msg.kind === 'Fenced') {
       const { node: node5 } = msg
-      if (x.asked(70, has(keysOf(state.ordered), node5))) {
-        state.needed = x.wrote(71, dropKeys(state.needed, setOf<NodeId>([node5])))
+      if (x.asked(80, has(keysOf(state.ordered), node5))) {
+        state.needed = x.wrote(81, dropKeys(state.needed, setOf<NodeId>([node5])))
         endOrder(x, node5)
         break matched3
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node6, done: done6 } = msg
-      if (x.asked(72, !done6)) {
+      if (x.asked(82, !done6)) {
         passOn(x, node6, from2, emptySet<Call>())
         break matched3
       }
     }
     if (msg.kind === 'Unfenced') {
       const { node: node7 } = msg
-      if (x.asked(73, has(state.ordered, node7) && isUnfencing(x, node7))) {
-        state.needed = x.wrote(74, dropKeys(state.needed, setOf<NodeId>([node7])))
+      if (x.asked(83, has(state.ordered, node7) && isUnfencing(x, node7))) {
+        state.needed = x.wrote(84, dropKeys(state.needed, setOf<NodeId>([node7])))
         endOrder(x, node7)
         break matched3
       }
     }
     if (msg.kind === 'UnfencingPassed') {
       const { ring, node: node8, succeeded: succeeded3 } = msg
-      if (x.asked(75, same(ring, state.formed) && isUnfencing(x, node8))) {
+      if (x.asked(85, same(ring, state.formed) && isUnfencing(x, node8))) {
         state.rotations = x.wrote(
-          76,
+          86,
           put(
             state.rotations,
             node8,
@@ -596,11 +618,11 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
     }
     if (msg.kind === 'Brings') {
       const { ring: ring2, report } = msg
-      if (x.asked(77, same(ring2, state.formed))) {
+      if (x.asked(87, same(ring2, state.formed))) {
         x.emit(Rejoined$({ kind: 'Rejoined', node: from2, restarted: get(state.incarnations, from2) !== report.since }))
-        state.incarnations = x.wrote(78, put(state.incarnations, from2, report.since))
+        state.incarnations = x.wrote(88, put(state.incarnations, from2, report.since))
         state.rebooters = x.wrote(
-          79,
+          89,
           merge(
             state.rebooters,
             mapOf<NodeId, NodeId>(keysOf(report.rebooting).items.map(target => [target, from2] as const)),
@@ -616,38 +638,45 @@ function onAnnounced(x: FenceSchedulerWork, { word: msg, from: from2 }: Announce
   }
 }
 
-/** spec/cluster/fencer/consent.mu:31 */
+/** spec/cluster/fencer/consent.mu:46 */
 function suspendConsent(x: FenceSchedulerWork, members: SortedSet<NodeId>): void {
   const { state } = x
   state.ringQuorate = x.wrote(0, null)
   inherit(x, state.currentCalls)
   state.currentCalls = x.wrote(1, emptySet<SwitchOn>())
+  if (x.asked(2, size(state.inheritedCalls) !== 0)) {
+    state.newcomers = x.wrote(3, union(state.newcomers, without(members, state.joined)))
+  }
   for (const node of keysOf(state.proposals).items) {
     state.proposals = x.wrote(
-      2,
+      4,
       put(
         state.proposals,
         node,
-        alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:36:7'), { awaited: emptySet<NodeId>() }),
+        alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:52:7'), { awaited: emptySet<NodeId>() }),
       ),
     )
-    if (x.asked(3, !subset(without(state.joined, setOf<NodeId>([node])), members))) {
+    if (x.asked(5, !subset(without(state.joined, setOf<NodeId>([node])), members))) {
       state.proposals = x.wrote(
-        4,
+        6,
         put(
           state.proposals,
           node,
-          alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:37:49'), { deserted: true }),
+          alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:53:49'), { deserted: true }),
         ),
       )
     }
   }
 }
 
-/** The margin allows for the drift of the clocks. (spec/cluster/fencer/consent.mu:41) */
+/** The margin allows for the drift of the clocks. (spec/cluster/fencer/consent.mu:57) */
 function inherit(x: FenceSchedulerWork, calls: SortedSet<SwitchOn>): void {
-  const { state } = x
-  state.inheritedCalls = x.wrote(5, union(state.inheritedCalls, calls))
+  const { self, state } = x
+  state.inheritedCalls = x.wrote(7, union(state.inheritedCalls, calls))
+  state.orphanedCalls = x.wrote(
+    8,
+    union(state.orphanedCalls, only(calls, c => c.fencer === self && !has(state.proposed, c.node))),
+  )
   for (const call of calls.items) {
     x.arm(
       callTimeout(call),
@@ -655,64 +684,62 @@ function inherit(x: FenceSchedulerWork, calls: SortedSet<SwitchOn>): void {
         div(
           int(
             int(
-              consentLasts + int(call.timeout * 1, 'spec/cluster/fencer/consent.mu:43:67'),
-              'spec/cluster/fencer/consent.mu:43:52',
+              consentLasts + int(call.timeout * 1, 'spec/cluster/fencer/consent.mu:60:67'),
+              'spec/cluster/fencer/consent.mu:60:52',
             ) *
               11,
-            'spec/cluster/fencer/consent.mu:43:51',
+            'spec/cluster/fencer/consent.mu:60:51',
           ),
           10,
-          'spec/cluster/fencer/consent.mu:43:51',
+          'spec/cluster/fencer/consent.mu:60:51',
         ),
-        'spec/cluster/fencer/consent.mu:43:25',
+        'spec/cluster/fencer/consent.mu:60:25',
       ),
     )
   }
 }
 
-/** spec/cluster/fencer/consent.mu:50 */
+/** spec/cluster/fencer/consent.mu:70 */
 function publishCalls(x: FenceSchedulerWork): void {
   const { state } = x
-  x.emit(SwitchingOn$({
-    kind: 'SwitchingOn',
-    nodes: setOf<NodeId>(union(state.currentCalls, state.inheritedCalls).items.map(c => c.node)),
-  }))
+  state.storedCalls = x.wrote(9, union(state.currentCalls, state.inheritedCalls))
+  x.emit(SwitchingOn$({ kind: 'SwitchingOn', nodes: setOf<NodeId>(state.storedCalls.items.map(c => c.node)) }))
 }
 
 /**
  * A minority cannot speak for the nodes that may fence. It is enough, though, that only the target has left: its reboot may have cost
- * the quorum. (spec/cluster/fencer/consent.mu:73)
+ * the quorum. (spec/cluster/fencer/consent.mu:95)
  */
 function propose(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
   x.emit(ConsentAsked$({ kind: 'ConsentAsked', node }))
-  if (x.asked(6, !coordinates(x))) {
+  if (x.asked(10, !coordinates(x))) {
     decide(x, node, true)
   } else if (x.asked(
-    7,
-    state.ringQuorate === false && valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:77:46').deserted,
+    11,
+    state.ringQuorate === false && valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:99:46').deserted,
   )) {
     decide(x, node, false)
   } else {
     const ring = state.formed
     matched: {
       if (ring !== null) {
-        if (x.asked(8, state.ringQuorate !== null)) {
+        if (x.asked(12, state.ringQuorate !== null)) {
           state.proposals = x.wrote(
-            9,
+            13,
             put(
               state.proposals,
               node,
-              alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:80:7'), { awaited: state.joined }),
+              alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:102:7'), { awaited: state.joined }),
             ),
           )
-          state.proposed = x.wrote(10, put(state.proposed, node, true))
+          state.proposed = x.wrote(14, put(state.proposed, node, true))
           x.emit(Announce$({
             kind: 'Announce',
             word: SwitchOnProposed$({
               kind: 'SwitchOnProposed',
               ring,
-              call: valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:82:55').call,
+              call: valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:104:55').call,
             }),
           }))
           break matched
@@ -725,29 +752,42 @@ function propose(x: FenceSchedulerWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/fencer/consent.mu:85 */
+/** spec/cluster/fencer/consent.mu:107 */
 function decide(x: FenceSchedulerWork, node: NodeId, allowed: boolean): void {
   const { state } = x
-  state.proposals = x.wrote(11, dropKeys(state.proposals, setOf<NodeId>([node])))
+  state.proposals = x.wrote(15, dropKeys(state.proposals, setOf<NodeId>([node])))
   x.emit(SwitchOnDecided$({ kind: 'SwitchOnDecided', node, allowed }))
 }
 
-/** spec/cluster/fencer/consent.mu:98 */
+/**
+ * The report covers all calls of this node for the target, including those of its earlier daemons.
+ * (spec/cluster/fencer/consent.mu:120)
+ */
+function reportEnd(x: FenceSchedulerWork, node: NodeId): void {
+  const { state } = x
+  // this daemon has not finished any calls
+  if (!x.asked(16, coordinates(x) && get(state.proposed, node) === false)) return
+  // the call of an earlier daemon may still be in flight
+  if (!x.asked(17, !state.orphanedCalls.items.some(c => c.node === node))) return
+  x.emit(Announce$({ kind: 'Announce', word: SwitchOnEnded$({ kind: 'SwitchOnEnded', node }) }))
+}
+
+/** spec/cluster/fencer/consent.mu:126 */
 function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'SwitchOnProposed') {
       const { ring, call } = msg
-      if (x.asked(12, same(ring, state.formed))) {
-        state.currentCalls = x.wrote(13, union(state.currentCalls, setOf<SwitchOn>([call])))
-        if (x.asked(14, isUndone(x, call.node))) {
+      if (x.asked(18, same(ring, state.formed))) {
+        state.currentCalls = x.wrote(19, union(state.currentCalls, setOf<SwitchOn>([call])))
+        if (x.asked(20, isUndone(x, call.node))) {
           const key = call.node
           state.rotations = x.wrote(
-            15,
+            21,
             put(
               state.rotations,
               key,
-              alter(valueAt(state.rotations, key, 'spec/cluster/fencer/consent.mu:102:34'), {
+              alter(valueAt(state.rotations, key, 'spec/cluster/fencer/consent.mu:130:34'), {
                 succeeded: emptySet<Call>(),
               }),
             ),
@@ -760,20 +800,18 @@ function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): voi
     }
     if (msg.kind === 'SwitchOnConsent') {
       const { ring: ring2, call: own } = msg
-      if (x.asked(16, same(ring2, state.formed) && own.fencer === self && has(state.proposals, own.node))) {
+      if (x.asked(22, same(ring2, state.formed) && own.fencer === self && has(state.proposals, own.node))) {
         count(x, own.node, from2)
         break matched
       }
     }
     if (msg.kind === 'SwitchOnsInFlight') {
       const { ring: ring3, calls } = msg
-      if (x.asked(17, same(ring3, state.formed))) {
-        inherit(x, without(calls, state.inheritedCalls))
+      if (x.asked(23, same(ring3, state.formed))) {
+        inherit(x, has(state.newcomers, from2) ? calls : without(calls, state.inheritedCalls))
         publishCalls(x)
-        for (const node of setOf<NodeId>(
-          calls.items.filter(c => c.fencer === self && get(state.proposed, c.node) === false).map(c => c.node),
-        ).items) {
-          x.emit(Announce$({ kind: 'Announce', word: SwitchOnEnded$({ kind: 'SwitchOnEnded', node }) }))
+        for (const node of setOf<NodeId>(calls.items.filter(c => c.fencer === self).map(c => c.node)).items) {
+          reportEnd(x, node)
         }
         break matched
       }
@@ -787,8 +825,9 @@ function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): voi
       for (const call2 of ended.items) {
         x.cancel(callTimeout(call2))
       }
-      state.currentCalls = x.wrote(18, without(state.currentCalls, ended))
-      state.inheritedCalls = x.wrote(19, without(state.inheritedCalls, ended))
+      state.currentCalls = x.wrote(24, without(state.currentCalls, ended))
+      state.inheritedCalls = x.wrote(25, without(state.inheritedCalls, ended))
+      state.orphanedCalls = x.wrote(26, without(state.orphanedCalls, ended))
       publishCalls(x)
       break matched
     }
@@ -799,23 +838,23 @@ function receiveConsent(x: FenceSchedulerWork, msg: CibWord, from2: NodeId): voi
   }
 }
 
-/** spec/cluster/fencer/consent.mu:129 */
+/** spec/cluster/fencer/consent.mu:155 */
 function count(x: FenceSchedulerWork, node: NodeId, from2: NodeId): void {
   const { state } = x
   state.proposals = x.wrote(
-    20,
+    27,
     put(
       state.proposals,
       node,
-      alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:130:5'), {
+      alter(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:156:5'), {
         awaited: without(
-          valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:130:32').awaited,
+          valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:156:32').awaited,
           setOf<NodeId>([from2]),
         ),
       }),
     ),
   )
-  if (x.asked(21, size(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:131:8').awaited) === 0)) {
+  if (x.asked(28, size(valueAt(state.proposals, node, 'spec/cluster/fencer/consent.mu:157:8').awaited) === 0)) {
     decide(x, node, true)
   }
 }
@@ -823,7 +862,7 @@ function count(x: FenceSchedulerWork, node: NodeId, from2: NodeId): void {
 /** spec/cluster/fence-scheduler.mu:101 */
 function endOrder(x: FenceSchedulerWork, node: NodeId): void {
   const { state } = x
-  state.ordered = x.wrote(22, dropKeys(state.ordered, setOf<NodeId>([node])))
+  state.ordered = x.wrote(29, dropKeys(state.ordered, setOf<NodeId>([node])))
   reconcile(x)
 }
 
@@ -832,33 +871,33 @@ function reconcile(x: FenceSchedulerWork): void {
   const { state } = x
   for (const [node, request] of pairs(keepKeys(state.ordered, keysOf(state.needed)))) {
     if (x.asked(
-      23,
+      30,
       request.action === 'on' && valueAt(state.needed, node, '109:37').action !== 'on' && coordinates(x),
     )) {
-      state.ordered = x.wrote(24, dropKeys(state.ordered, setOf<NodeId>([node])))
+      state.ordered = x.wrote(31, dropKeys(state.ordered, setOf<NodeId>([node])))
       x.emit(UnfencingOverruled$({ kind: 'UnfencingOverruled', node }))
     }
   }
   const requests = merge(state.needed, state.ordered)
   for (const [node2, rotation] of pairs(state.rotations)) {
     if (x.asked(
-      25,
+      32,
       !has(keysOf(requests), node2) || valueAt(requests, node2, '116:40').action !== rotation.request.action,
     )) {
-      state.rotations = x.wrote(26, dropKeys(state.rotations, setOf<NodeId>([node2])))
+      state.rotations = x.wrote(33, dropKeys(state.rotations, setOf<NodeId>([node2])))
       x.cancel(retry(node2))
       x.emit(FencingWithdrawn$({ kind: 'FencingWithdrawn', node: node2 }))
     }
   }
   for (const [node3, request2] of pairs(requests)) {
-    if (x.asked(27, has(keysOf(state.rotations), node3))) {
+    if (x.asked(34, has(keysOf(state.rotations), node3))) {
       state.rotations = x.wrote(
-        28,
+        35,
         put(state.rotations, node3, alter(valueAt(state.rotations, node3, '124:9'), { request: request2 })),
       )
     } else {
       state.rotations = x.wrote(
-        29,
+        36,
         put(
           state.rotations,
           node3,
@@ -880,9 +919,9 @@ function reconcile(x: FenceSchedulerWork): void {
 function takeTurn(x: FenceSchedulerWork, node: NodeId, delay2: number): void {
   const { self, state } = x
   const rotation = valueAt(state.rotations, node, '138:20')
-  if (!x.asked(30, itemAt(rotation.fencers, 0, '139:10') === self)) return // another member has its turn
+  if (!x.asked(37, itemAt(rotation.fencers, 0, '139:10') === self)) return // another member has its turn
   // the target has just been fenced, and that result will end the request
-  if (!x.asked(31, !has(state.undelivered, node))) return
+  if (!x.asked(38, !has(state.undelivered, node))) return
   const othersTried: boolean | null = (rotation.request.action === 'on' && coordinates(x)
     ? subset(without(state.joined, setOf<NodeId>([self])), rotation.tried ?? emptySet<NodeId>())
     : null) as boolean | null
@@ -898,16 +937,16 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
   const { config, self, state } = x
   // the request was withdrawn
   if (!x.asked(
-    32,
+    39,
     has(keysOf(state.rotations), node) &&
       itemAt(valueAt(state.rotations, node, '212:38').fencers, 0, '212:38') === from2,
   )) return
   const rotation = valueAt(state.rotations, node, '213:20')
   const all = fencersOf(x, node, rotation.request.action)
   const rest = remaining(x, node, from2, succeeded)
-  if (x.asked(33, size(rest) === 0)) {
+  if (x.asked(40, size(rest) === 0)) {
     state.rotations = x.wrote(
-      34,
+      41,
       put(
         state.rotations,
         node,
@@ -916,15 +955,15 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
     )
     const pause: number = has(keysOf(state.needed), node) ? config.pause : 0
     x.emit(FencingFailed$({ kind: 'FencingFailed', node, action: rotation.request.action, fencers: all, retry: pause }))
-    if (x.asked(35, itemAt(all, 0, '220:10') === self)) {
+    if (x.asked(42, itemAt(all, 0, '220:10') === self)) {
       x.arm(retry(node), config.pause)
     }
-    if (x.asked(36, has(keysOf(state.ordered), node))) {
+    if (x.asked(43, has(keysOf(state.ordered), node))) {
       endOrder(x, node)
     }
   } else {
     state.rotations = x.wrote(
-      37,
+      44,
       put(state.rotations, node, alter(rotation, { fencers: rest, succeeded: union(rotation.succeeded, succeeded) })),
     )
     takeTurn(x, node, 0)
@@ -933,11 +972,11 @@ function passOn(x: FenceSchedulerWork, node: NodeId, from2: NodeId, succeeded: S
 
 /**
  * Whether a call of `on` may undo the calls with which members have begun to fence the node.
- * (spec/cluster/fencer/consent.mu:135)
+ * (spec/cluster/fencer/consent.mu:161)
  */
 function isUndone({ state }: FenceSchedulerReading, node: NodeId): boolean {
   return has(state.rotations, node) &&
-    valueAt(state.rotations, node, 'spec/cluster/fencer/consent.mu:136:27').request.action !== 'on' &&
+    valueAt(state.rotations, node, 'spec/cluster/fencer/consent.mu:162:27').request.action !== 'on' &&
     state.currentCalls.items.some(c => c.node === node)
 }
 
@@ -993,90 +1032,101 @@ const settings: Settings<FenceSchedulerConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 32, column: 5, text: 'ringQuorate := None', field: 'ringQuorate' },
-  /* 1 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 34, column: 5, text: 'currentCalls := {}', field: 'currentCalls' },
-  /* 2 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 36, column: 7, text: 'proposals[node].awaited := {}', field: 'proposals' },
-  /* 3 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 37, column: 10, text: 'not joined - { node } subset members' },
-  /* 4 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 37, column: 49, text: 'proposals[node].deserted := true', field: 'proposals' },
-  /* 5 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 42, column: 5, text: 'inheritedCalls := inheritedCalls + calls', field: 'inheritedCalls' },
-  /* 6 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 75, column: 8, text: 'not coordinates()' },
-  /* 7 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 77, column: 15, text: 'ringQuorate == Some(false) and proposals[node].deserted' },
-  /* 8 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 79, column: 40, text: 'ringQuorate != None' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 80, column: 7, text: 'proposals[node].awaited := joined', field: 'proposals' },
-  /* 10 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 81, column: 7, text: 'proposed[node] := true', field: 'proposed' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 86, column: 5, text: 'proposals := proposals - { node }', field: 'proposals' },
-  /* 12 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 100, column: 42, text: 'Some(ring) == formed' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 101, column: 9, text: 'currentCalls := currentCalls + { call }', field: 'currentCalls' },
-  /* 14 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 12, text: 'isUndone(call.node)' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 34, text: 'rotations[call.node].succeeded := {}', field: 'rotations' },
-  /* 16 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 106, column: 40, text: 'Some(ring) == formed and own.fencer == self and own.node in proposals' },
-  /* 17 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 110, column: 44, text: 'Some(ring) == formed' },
-  /* 18 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 122, column: 9, text: 'currentCalls := currentCalls - ended', field: 'currentCalls' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 123, column: 9, text: 'inheritedCalls := inheritedCalls - ended', field: 'inheritedCalls' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 130, column: 5, text: 'proposals[node].awaited := proposals[node].awaited - { from }', field: 'proposals' },
-  /* 21 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 131, column: 8, text: 'proposals[node].awaited == {}' },
-  /* 22 */ { kind: 'assign', file, line: 102, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
-  /* 23 */ { kind: 'if', file, line: 109, column: 10, text: 'request.action == "on" and needed[node].action != "on" and coordinates()' },
-  /* 24 */ { kind: 'assign', file, line: 110, column: 9, text: 'ordered := ordered - { node }', field: 'ordered' },
-  /* 25 */ { kind: 'if', file, line: 116, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
-  /* 26 */ { kind: 'assign', file, line: 117, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
-  /* 27 */ { kind: 'if', file, line: 123, column: 10, text: 'node in keys(rotations)' },
-  /* 28 */ { kind: 'assign', file, line: 124, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
-  /* 29 */ { kind: 'assign', file, line: 126, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
-  /* 30 */ { kind: 'when', file, line: 139, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
-  /* 31 */ { kind: 'when', file, line: 140, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
-  /* 32 */ { kind: 'when', file, line: 212, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
-  /* 33 */ { kind: 'if', file, line: 216, column: 8, text: 'rest == []' },
-  /* 34 */ { kind: 'assign', file, line: 217, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true, tried: None }', field: 'rotations' },
-  /* 35 */ { kind: 'if', file, line: 220, column: 10, text: 'all[0] == self' },
-  /* 36 */ { kind: 'if', file, line: 221, column: 10, text: 'node in keys(ordered)' },
-  /* 37 */ { kind: 'assign', file, line: 223, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
-  /* 38 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 46, column: 5, text: 'inheritedCalls := inheritedCalls - { call }', field: 'inheritedCalls' },
-  /* 39 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 56, column: 5, text: 'fencingProtocol := protocol', field: 'fencingProtocol' },
-  /* 40 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 57, column: 10, text: 'formed is Some(ring) and coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
-  /* 41 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 57, column: 35, text: 'coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
-  /* 42 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 61, column: 5, text: 'ringQuorate := Some(quorate)', field: 'ringQuorate' },
-  /* 43 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 63, column: 10, text: 'proposal.awaited == {}' },
-  /* 44 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 68, column: 5, text: 'proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})', field: 'proposals' },
-  /* 45 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 93, column: 10, text: 'node in proposed', reason: 'no member knows of a call' },
-  /* 46 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 94, column: 5, text: 'proposed[node] := false', field: 'proposed' },
-  /* 47 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 95, column: 8, text: 'coordinates()' },
-  /* 48 */ { kind: 'assign', file, line: 67, column: 5, text: 'formed := Some(ring)', field: 'formed' },
-  /* 49 */ { kind: 'assign', file, line: 69, column: 5, text: 'needed := {}', field: 'needed' },
-  /* 50 */ { kind: 'assign', file, line: 70, column: 5, text: 'ordered := {}', field: 'ordered' },
-  /* 51 */ { kind: 'assign', file, line: 71, column: 5, text: 'rotations := {}', field: 'rotations' },
-  /* 52 */ { kind: 'assign', file, line: 72, column: 5, text: 'rebooters := {}', field: 'rebooters' },
-  /* 53 */ { kind: 'assign', file, line: 73, column: 5, text: 'undelivered := {}', field: 'undelivered' },
-  /* 54 */ { kind: 'assign', file, line: 74, column: 5, text: 'joined := members', field: 'joined' },
-  /* 55 */ { kind: 'assign', file, line: 84, column: 5, text: 'needed := requests', field: 'needed' },
-  /* 56 */ { kind: 'where', file, line: 89, column: 45, text: 'coordinates() and open.action != "on"' },
-  /* 57 */ { kind: 'if', file, line: 90, column: 10, text: 'request.action == "on"' },
-  /* 58 */ { kind: 'when', file, line: 91, column: 12, text: 'request.action != "on" and not alsoAnswers(open.action, request.action)', reason: 'the open request stands' },
-  /* 59 */ { kind: 'assign', file, line: 93, column: 5, text: 'ordered[node] := request', field: 'ordered' },
-  /* 60 */ { kind: 'if', file, line: 99, column: 8, text: 'node in keys(ordered)' },
-  /* 61 */ { kind: 'if', file, line: 157, column: 8, text: 'done and action != "on"' },
-  /* 62 */ { kind: 'assign', file, line: 157, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
-  /* 63 */ { kind: 'if', file, line: 158, column: 8, text: 'action != "on"' },
-  /* 64 */ { kind: 'where', file, line: 161, column: 11, text: 'not done and coordinates() and node in rotations and remaining(node, self, succeeded) != []' },
-  /* 65 */ { kind: 'where', file, line: 172, column: 41, text: 'done and from == self' },
-  /* 66 */ { kind: 'assign', file, line: 173, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
-  /* 67 */ { kind: 'where', file, line: 175, column: 49, text: 'done' },
-  /* 68 */ { kind: 'where', file, line: 179, column: 35, text: 'not done and isUnfencing(node)' },
-  /* 69 */ { kind: 'where', file, line: 180, column: 43, text: 'not done' },
-  /* 70 */ { kind: 'where', file, line: 181, column: 32, text: 'node in keys(ordered)' },
-  /* 71 */ { kind: 'assign', file, line: 182, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 72 */ { kind: 'where', file, line: 185, column: 34, text: 'not done' },
-  /* 73 */ { kind: 'where', file, line: 186, column: 31, text: 'node in ordered and isUnfencing(node)' },
-  /* 74 */ { kind: 'assign', file, line: 187, column: 9, text: 'needed := needed - { node }', field: 'needed' },
-  /* 75 */ { kind: 'where', file, line: 190, column: 52, text: 'Some(ring) == formed and isUnfencing(node)' },
-  /* 76 */ { kind: 'assign', file, line: 191, column: 9, text: 'rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })', field: 'rotations' },
-  /* 77 */ { kind: 'where', file, line: 194, column: 39, text: 'Some(ring) == formed' },
-  /* 78 */ { kind: 'assign', file, line: 196, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
-  /* 79 */ { kind: 'assign', file, line: 197, column: 9, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
+  /* 0 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 47, column: 5, text: 'ringQuorate := None', field: 'ringQuorate' },
+  /* 1 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 49, column: 5, text: 'currentCalls := {}', field: 'currentCalls' },
+  /* 2 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 50, column: 8, text: 'inheritedCalls != {}' },
+  /* 3 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 50, column: 31, text: 'newcomers := newcomers + (members - joined)', field: 'newcomers' },
+  /* 4 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 52, column: 7, text: 'proposals[node].awaited := {}', field: 'proposals' },
+  /* 5 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 53, column: 10, text: 'not joined - { node } subset members' },
+  /* 6 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 53, column: 49, text: 'proposals[node].deserted := true', field: 'proposals' },
+  /* 7 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 58, column: 5, text: 'inheritedCalls := inheritedCalls + calls', field: 'inheritedCalls' },
+  /* 8 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 59, column: 5, text: 'orphanedCalls := orphanedCalls + { c for c in calls where c.fencer == self and c.node not in proposed }', field: 'orphanedCalls' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 71, column: 5, text: 'storedCalls := currentCalls + inheritedCalls', field: 'storedCalls' },
+  /* 10 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 97, column: 8, text: 'not coordinates()' },
+  /* 11 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 99, column: 15, text: 'ringQuorate == Some(false) and proposals[node].deserted' },
+  /* 12 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 101, column: 40, text: 'ringQuorate != None' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 102, column: 7, text: 'proposals[node].awaited := joined', field: 'proposals' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 103, column: 7, text: 'proposed[node] := true', field: 'proposed' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 108, column: 5, text: 'proposals := proposals - { node }', field: 'proposals' },
+  /* 16 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 121, column: 10, text: 'coordinates() and get(proposed, node) == Some(false)', reason: 'this daemon has not finished any calls' },
+  /* 17 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 122, column: 10, text: 'no c in orphanedCalls: c.node == node', reason: 'the call of an earlier daemon may still be in flight' },
+  /* 18 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 128, column: 42, text: 'Some(ring) == formed' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 129, column: 9, text: 'currentCalls := currentCalls + { call }', field: 'currentCalls' },
+  /* 20 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 130, column: 12, text: 'isUndone(call.node)' },
+  /* 21 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 130, column: 34, text: 'rotations[call.node].succeeded := {}', field: 'rotations' },
+  /* 22 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 134, column: 40, text: 'Some(ring) == formed and own.fencer == self and own.node in proposals' },
+  /* 23 */ { kind: 'where', file: 'spec/cluster/fencer/consent.mu', line: 138, column: 44, text: 'Some(ring) == formed' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 147, column: 9, text: 'currentCalls := currentCalls - ended', field: 'currentCalls' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 148, column: 9, text: 'inheritedCalls := inheritedCalls - ended', field: 'inheritedCalls' },
+  /* 26 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 149, column: 9, text: 'orphanedCalls := orphanedCalls - ended', field: 'orphanedCalls' },
+  /* 27 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 156, column: 5, text: 'proposals[node].awaited := proposals[node].awaited - { from }', field: 'proposals' },
+  /* 28 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 157, column: 8, text: 'proposals[node].awaited == {}' },
+  /* 29 */ { kind: 'assign', file, line: 102, column: 5, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 30 */ { kind: 'if', file, line: 109, column: 10, text: 'request.action == "on" and needed[node].action != "on" and coordinates()' },
+  /* 31 */ { kind: 'assign', file, line: 110, column: 9, text: 'ordered := ordered - { node }', field: 'ordered' },
+  /* 32 */ { kind: 'if', file, line: 116, column: 10, text: 'node not in keys(requests) or requests[node].action != rotation.request.action' },
+  /* 33 */ { kind: 'assign', file, line: 117, column: 9, text: 'rotations := rotations - { node }', field: 'rotations' },
+  /* 34 */ { kind: 'if', file, line: 123, column: 10, text: 'node in keys(rotations)' },
+  /* 35 */ { kind: 'assign', file, line: 124, column: 9, text: 'rotations[node].request := request', field: 'rotations' },
+  /* 36 */ { kind: 'assign', file, line: 126, column: 9, text: 'rotations[node] := Rotation( request: request, fencers: fencersOf(node, request.action), succeeded: {}, failed: false )', field: 'rotations' },
+  /* 37 */ { kind: 'when', file, line: 139, column: 10, text: 'rotation.fencers[0] == self', reason: 'another member has its turn' },
+  /* 38 */ { kind: 'when', file, line: 140, column: 10, text: 'node not in undelivered', reason: 'the target has just been fenced, and that result will end the request' },
+  /* 39 */ { kind: 'when', file, line: 212, column: 10, text: 'node in keys(rotations) and rotations[node].fencers[0] == from', reason: 'the request was withdrawn' },
+  /* 40 */ { kind: 'if', file, line: 216, column: 8, text: 'rest == []' },
+  /* 41 */ { kind: 'assign', file, line: 217, column: 7, text: 'rotations[node] := rotation with { fencers: all, succeeded: {}, failed: true, tried: None }', field: 'rotations' },
+  /* 42 */ { kind: 'if', file, line: 220, column: 10, text: 'all[0] == self' },
+  /* 43 */ { kind: 'if', file, line: 221, column: 10, text: 'node in keys(ordered)' },
+  /* 44 */ { kind: 'assign', file, line: 223, column: 7, text: 'rotations[node] := rotation with { fencers: rest, succeeded: rotation.succeeded + succeeded }', field: 'rotations' },
+  /* 45 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 41, column: 10, text: 'storedCalls != {}', reason: 'no call was in flight' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 63, column: 5, text: 'inheritedCalls := inheritedCalls - { call }', field: 'inheritedCalls' },
+  /* 47 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 66, column: 10, text: 'call in orphanedCalls', reason: 'no report has waited for this call' },
+  /* 48 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 67, column: 5, text: 'orphanedCalls := orphanedCalls - { call }', field: 'orphanedCalls' },
+  /* 49 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 77, column: 5, text: 'fencingProtocol := protocol', field: 'fencingProtocol' },
+  /* 50 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 78, column: 10, text: 'formed is Some(ring) and coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 51 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 78, column: 35, text: 'coordinates() and inheritedCalls != {}', reason: 'there is nothing to pass on' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 82, column: 5, text: 'ringQuorate := Some(quorate)', field: 'ringQuorate' },
+  /* 53 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 83, column: 5, text: 'newcomers := {}', field: 'newcomers' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/fencer/consent.mu', line: 85, column: 10, text: 'proposal.awaited == {}' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 90, column: 5, text: 'proposals[proposal.node] := Proposal(call: proposal, deserted: deserted, awaited: {})', field: 'proposals' },
+  /* 56 */ { kind: 'when', file: 'spec/cluster/fencer/consent.mu', line: 115, column: 10, text: 'node in proposed', reason: 'no member knows of a call' },
+  /* 57 */ { kind: 'assign', file: 'spec/cluster/fencer/consent.mu', line: 116, column: 5, text: 'proposed[node] := false', field: 'proposed' },
+  /* 58 */ { kind: 'assign', file, line: 67, column: 5, text: 'formed := Some(ring)', field: 'formed' },
+  /* 59 */ { kind: 'assign', file, line: 69, column: 5, text: 'needed := {}', field: 'needed' },
+  /* 60 */ { kind: 'assign', file, line: 70, column: 5, text: 'ordered := {}', field: 'ordered' },
+  /* 61 */ { kind: 'assign', file, line: 71, column: 5, text: 'rotations := {}', field: 'rotations' },
+  /* 62 */ { kind: 'assign', file, line: 72, column: 5, text: 'rebooters := {}', field: 'rebooters' },
+  /* 63 */ { kind: 'assign', file, line: 73, column: 5, text: 'undelivered := {}', field: 'undelivered' },
+  /* 64 */ { kind: 'assign', file, line: 74, column: 5, text: 'joined := members', field: 'joined' },
+  /* 65 */ { kind: 'assign', file, line: 84, column: 5, text: 'needed := requests', field: 'needed' },
+  /* 66 */ { kind: 'where', file, line: 89, column: 45, text: 'coordinates() and open.action != "on"' },
+  /* 67 */ { kind: 'if', file, line: 90, column: 10, text: 'request.action == "on"' },
+  /* 68 */ { kind: 'when', file, line: 91, column: 12, text: 'request.action != "on" and not alsoAnswers(open.action, request.action)', reason: 'the open request stands' },
+  /* 69 */ { kind: 'assign', file, line: 93, column: 5, text: 'ordered[node] := request', field: 'ordered' },
+  /* 70 */ { kind: 'if', file, line: 99, column: 8, text: 'node in keys(ordered)' },
+  /* 71 */ { kind: 'if', file, line: 157, column: 8, text: 'done and action != "on"' },
+  /* 72 */ { kind: 'assign', file, line: 157, column: 34, text: 'undelivered := undelivered + { node }', field: 'undelivered' },
+  /* 73 */ { kind: 'if', file, line: 158, column: 8, text: 'action != "on"' },
+  /* 74 */ { kind: 'where', file, line: 161, column: 11, text: 'not done and coordinates() and node in rotations and remaining(node, self, succeeded) != []' },
+  /* 75 */ { kind: 'where', file, line: 172, column: 41, text: 'done and from == self' },
+  /* 76 */ { kind: 'assign', file, line: 173, column: 7, text: 'undelivered := undelivered - { node }', field: 'undelivered' },
+  /* 77 */ { kind: 'where', file, line: 175, column: 49, text: 'done' },
+  /* 78 */ { kind: 'where', file, line: 179, column: 35, text: 'not done and isUnfencing(node)' },
+  /* 79 */ { kind: 'where', file, line: 180, column: 43, text: 'not done' },
+  /* 80 */ { kind: 'where', file, line: 181, column: 32, text: 'node in keys(ordered)' },
+  /* 81 */ { kind: 'assign', file, line: 182, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 82 */ { kind: 'where', file, line: 185, column: 34, text: 'not done' },
+  /* 83 */ { kind: 'where', file, line: 186, column: 31, text: 'node in ordered and isUnfencing(node)' },
+  /* 84 */ { kind: 'assign', file, line: 187, column: 9, text: 'needed := needed - { node }', field: 'needed' },
+  /* 85 */ { kind: 'where', file, line: 190, column: 52, text: 'Some(ring) == formed and isUnfencing(node)' },
+  /* 86 */ { kind: 'assign', file, line: 191, column: 9, text: 'rotations[node].tried := Some((rotations[node].tried ?? {}) + { from })', field: 'rotations' },
+  /* 87 */ { kind: 'where', file, line: 194, column: 39, text: 'Some(ring) == formed' },
+  /* 88 */ { kind: 'assign', file, line: 196, column: 9, text: 'incarnations[from] := report.since', field: 'incarnations' },
+  /* 89 */ { kind: 'assign', file, line: 197, column: 9, text: 'rebooters := rebooters + { target: from for target in keys(report.rebooting) }', field: 'rebooters' },
 ]
 
 const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
   state: [
+    { name: 'storedCalls', shape: { kind: 'set', of: SwitchOnShape }, durable: true },
     { name: 'formed', shape: { kind: 'option', of: RingShape }, durable: false },
     { name: 'joined', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'incarnations', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'int' } }, durable: false },
@@ -1091,6 +1141,8 @@ const rules: Rules<FenceSchedulerConfig, FenceSchedulerState> = {
     { name: 'proposed', shape: { kind: 'map', key: { kind: 'node' }, of: { kind: 'bool' } }, durable: false },
     { name: 'currentCalls', shape: { kind: 'set', of: SwitchOnShape }, durable: false },
     { name: 'inheritedCalls', shape: { kind: 'set', of: SwitchOnShape }, durable: false },
+    { name: 'orphanedCalls', shape: { kind: 'set', of: SwitchOnShape }, durable: false },
+    { name: 'newcomers', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
   ],
   fresh,
   react,
@@ -1127,7 +1179,7 @@ export const FenceScheduler: Machine<FenceSchedulerConfig, FenceSchedulerState, 
   kind: 'machine',
   name: 'FenceScheduler',
   module: 'cluster/fence-scheduler',
-  hash: '433a35da6b6dd4f939d3f407ca4e317e1ac97d963ca3856c3ee37777812c95ec',
+  hash: '9ac97de502155fba0721b2ab6f607772702ee4807b934a61d392d35888cf34fc',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -414,7 +414,7 @@ export const Leases: Machine<LeasesConfig, LeasesState, {
   kind: 'machine',
   name: 'Leases',
   module: 'cluster/leases',
-  hash: '6bd5ead27980fa7b9a6b29ae4e96b7ea2cfb77044101e03801a0a15ae7db2ef8',
+  hash: '9eb4e879a39703b95c3b97e11af9673b05ce5a3a533492f511d7b7b41bb8779d',
   config: settings.fields,
   phases: [],
   state: rules.state,

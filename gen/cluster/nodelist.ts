@@ -46,7 +46,8 @@ import { type Regular, RegularShape, type Ring, RingShape, type SyncDone, SyncDo
  * Each node reads its own file, and multicasts the contents (`ShareNodelist`) on each new ring and after each reload. All members then
  * make the same decision at the same point of the total order (`AmendNodes`). No node acts for the others, so a crash cannot leave a
  * change half done. A node is added when it is listed and has joined the ring. It is removed when a reload has delisted it and it is
- * known to run no resources, and never merely because it is down.
+ * known to run no resources, and never merely because it is down. A cluster's first CIB has all nodes that are listed then (see
+ * `cluster/replication/introductions`).
  *
  * `NodelistEdits` and `NodelistRestarts` (cluster/models/nodelist) check the conditions for adding (`listedAndSeen`) and removing a
  * node (`onlyByDelisting`, `offlineAndClean`), and that all members decide alike (`decideAlike`).
@@ -57,13 +58,13 @@ const { valueAt } = partialOps(file)
 
 /**
  * The nodelist of one corosync.conf. `version` is `totem.config_version`. `ids` is empty if the file has no nodelist.
- * (spec/cluster/nodelist.mu:15)
+ * (spec/cluster/nodelist.mu:16)
  */
 export type Listing = Rec & { readonly dynamic: boolean; readonly version: number; readonly ids: SortedSet<NodeId> }
 
 /**
  * A member's multicast report. `delisted` holds the nodes that a reload has removed from its list since its daemon started. `entry` is
- * the member's own node entry for the CIB. (spec/cluster/nodelist.mu:19)
+ * the member's own node entry for the CIB. (spec/cluster/nodelist.mu:20)
  */
 export type Snapshot = Rec & {
   readonly ring: Ring
@@ -75,7 +76,7 @@ export type Snapshot = Rec & {
 /**
  * The CIB's view of the nodes. `names` maps their ids to their names. `gone` holds the absent nodes that are known to run no
  * resources. `active` holds the nodes that were seen and may run some, even unmanaged ones. `started`: the startup wait is over.
- * (spec/cluster/nodelist.mu:23)
+ * (spec/cluster/nodelist.mu:24)
  */
 export type Roster = Rec & {
   readonly quorate: boolean
@@ -89,20 +90,20 @@ export type Roster = Rec & {
  * The reason why a node cannot be added to the CIB or removed from it yet. `Mismatch`: the members' files disagree about it.
  * `Unlisted`, `NameTaken`: it has joined, but is not listed or has another node's name. `StillOnline`, `Unclean`: it is delisted, but is
  * a member or may run resources. `NotDynamic`: it is a member that has not reported a file with `dynamic: 1`.
- * (spec/cluster/nodelist.mu:28)
+ * (spec/cluster/nodelist.mu:29)
  */
 export type Obstacle = 'Mismatch' | 'Unlisted' | 'NameTaken' | 'StillOnline' | 'Unclean' | 'NotDynamic'
 
-/** From the runtime: corosync.conf was reloaded. (spec/cluster/nodelist.mu:31) */
+/** From the runtime: corosync.conf was reloaded. (spec/cluster/nodelist.mu:32) */
 export type Relisted = Rec & { readonly kind: 'Relisted'; readonly listing: Listing; readonly succeeded: boolean }
 
 /**
  * Multicasts a snapshot in the ring's total order. `NodelistShared` delivers it.
- * (spec/cluster/nodelist.mu:33)
+ * (spec/cluster/nodelist.mu:34)
  */
 export type ShareNodelist = Rec & { readonly kind: 'ShareNodelist'; readonly snapshot: Snapshot }
 
-/** spec/cluster/nodelist.mu:34 */
+/** spec/cluster/nodelist.mu:35 */
 export type NodelistShared = Rec & {
   readonly kind: 'NodelistShared'
   readonly snapshot: Snapshot
@@ -111,21 +112,21 @@ export type NodelistShared = Rec & {
 
 /**
  * From the controller, after each event that may have changed the roster. `AmendNodes` asks replication to add and remove nodes.
- * (spec/cluster/nodelist.mu:36)
+ * (spec/cluster/nodelist.mu:37)
  */
 export type RosterIs = Rec & { readonly kind: 'RosterIs'; readonly roster: Roster }
 
-/** spec/cluster/nodelist.mu:37 */
+/** spec/cluster/nodelist.mu:38 */
 export type Amend = Rec & {
   readonly kind: 'Amend'
   readonly added: SortedMap<NodeId, NodeEntry>
   readonly removed: SortedSet<NodeId>
 }
 
-/** To the runtime: exchange datagrams with these nodes from now on. (spec/cluster/nodelist.mu:39) */
+/** To the runtime: exchange datagrams with these nodes from now on. (spec/cluster/nodelist.mu:40) */
 export type PeersAre = Rec & { readonly kind: 'PeersAre'; readonly peers: SortedSet<NodeId> }
 
-/** Reports an obstacle to the operator, once each time that it arises. (spec/cluster/nodelist.mu:41) */
+/** Reports an obstacle to the operator, once each time that it arises. (spec/cluster/nodelist.mu:42) */
 export type Deferred = Rec & { readonly kind: 'Deferred'; readonly node: NodeId; readonly obstacle: Obstacle }
 
 export const ListingShape: RecordShape = {
@@ -301,7 +302,7 @@ function react(name: string): Reaction<NodelistWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/nodelist.mu:62 */
+/** spec/cluster/nodelist.mu:63 */
 function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   const { state } = x
   state.installed = x.wrote(11, ring)
@@ -311,7 +312,7 @@ function onRegular(x: NodelistWork, { ring, members }: Regular): void {
   updatePeers(x)
 }
 
-/** spec/cluster/nodelist.mu:69 */
+/** spec/cluster/nodelist.mu:70 */
 function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
   const { state } = x
   if (!x.asked(15, same(ring, state.installed))) return x.refuse(15) // the input is from an earlier ring
@@ -320,7 +321,7 @@ function onSyncDone(x: NodelistWork, { ring }: SyncDone): void {
   }
 }
 
-/** spec/cluster/nodelist.mu:74 */
+/** spec/cluster/nodelist.mu:75 */
 function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): void {
   const { state } = x
   if (!x.asked(17, succeeded)) return x.refuse(17) // the reload failed, so the previous nodelist still applies
@@ -336,7 +337,7 @@ function onRelisted(x: NodelistWork, { listing: now, succeeded }: Relisted): voi
   share(x)
 }
 
-/** spec/cluster/nodelist.mu:99 */
+/** spec/cluster/nodelist.mu:100 */
 function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistShared): void {
   const { state } = x
   if (!x.asked(22, same(snapshot.ring, state.installed))) return x.refuse(22) // the input is from an earlier ring
@@ -344,7 +345,7 @@ function onNodelistShared(x: NodelistWork, { snapshot, from: from2 }: NodelistSh
   decide(x)
 }
 
-/** spec/cluster/nodelist.mu:104 */
+/** spec/cluster/nodelist.mu:105 */
 function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
   const { state } = x
   if (!x.asked(24, !same(state.roster, now))) return x.refuse(24) // the value is unchanged
@@ -352,7 +353,7 @@ function onRosterIs(x: NodelistWork, { roster: now }: RosterIs): void {
   decide(x)
 }
 
-/** spec/cluster/nodelist.mu:85 */
+/** spec/cluster/nodelist.mu:86 */
 function share(x: NodelistWork): void {
   const { config, state } = x
   x.emit(ShareNodelist$({
@@ -368,7 +369,7 @@ function share(x: NodelistWork): void {
 
 /**
  * Updates the transport's peers (`reached`). A delisted member stays one until it leaves, because cutting it off would get it fenced.
- * (spec/cluster/nodelist.mu:90)
+ * (spec/cluster/nodelist.mu:91)
  */
 function updatePeers(x: NodelistWork): void {
   const { state } = x
@@ -379,7 +380,7 @@ function updatePeers(x: NodelistWork): void {
   x.emit(PeersAre$({ kind: 'PeersAre', peers }))
 }
 
-/** spec/cluster/nodelist.mu:110 */
+/** spec/cluster/nodelist.mu:111 */
 function decide(x: NodelistWork): void {
   const { state } = x
   if (!x.asked(2, state.roster !== null)) return // a CIB changes with quorum only
@@ -398,7 +399,7 @@ function decide(x: NodelistWork): void {
   } else {}
 }
 
-/** spec/cluster/nodelist.mu:116 */
+/** spec/cluster/nodelist.mu:117 */
 function amend(x: NodelistWork, cib: Roster): void {
   const { state } = x
   const known = keysOf(cib.names)
@@ -429,14 +430,14 @@ function amend(x: NodelistWork, cib: Roster): void {
   }
 }
 
-/** Forgets the delistings of the nodes that are no longer in the CIB. (spec/cluster/nodelist.mu:152) */
+/** Forgets the delistings of the nodes that are no longer in the CIB. (spec/cluster/nodelist.mu:153) */
 function purge(x: NodelistWork, kept: SortedSet<NodeId>): void {
   const { self, state } = x
-  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '153:29').delisted, kept)))
+  state.delisted = x.wrote(7, without(state.delisted, without(valueAt(state.snapshots, self, '154:29').delisted, kept)))
   state.snapshots = x.wrote(8, mapValues(state.snapshots, s => alter(s, { delisted: intersect(s.delisted, kept) })))
 }
 
-/** spec/cluster/nodelist.mu:157 */
+/** spec/cluster/nodelist.mu:158 */
 function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
   const { state } = x
   for (const [node, obstacle] of pairs(now)) {
@@ -449,7 +450,7 @@ function defer(x: NodelistWork, now: SortedMap<NodeId, Obstacle>): void {
 
 /**
  * The nodelists of the files with the highest version. Older files are ignored.
- * (spec/cluster/nodelist.mu:133)
+ * (spec/cluster/nodelist.mu:134)
  */
 function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   return setOf<SortedSet<NodeId>>(
@@ -459,19 +460,19 @@ function newest({ state }: NodelistReading): SortedSet<SortedSet<NodeId>> {
   )
 }
 
-/** Where there is no nodelist, every node counts as listed. (spec/cluster/nodelist.mu:136) */
+/** Where there is no nodelist, every node counts as listed. (spec/cluster/nodelist.mu:137) */
 function listedByAll(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) === 0 || has(ids, node))
 }
 
-/** spec/cluster/nodelist.mu:137 */
+/** spec/cluster/nodelist.mu:138 */
 function listedByNone(x: NodelistReading, node: NodeId): boolean {
   return newest(x).items.every(ids => size(ids) !== 0 && !has(ids, node))
 }
 
 /**
  * The nodes to add. Only members of this ring qualify, so a join from before a node's removal does not bring it back.
- * (spec/cluster/nodelist.mu:140)
+ * (spec/cluster/nodelist.mu:141)
  */
 function newcomers(x: NodelistReading, names: SortedMap<NodeId, string>): SortedMap<NodeId, NodeEntry> {
   const { state } = x
@@ -507,32 +508,32 @@ const settings: Settings<NodelistConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 92, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
-  /* 1 */ { kind: 'assign', file, line: 93, column: 5, text: 'reached := peers', field: 'reached' },
-  /* 2 */ { kind: 'when', file, line: 111, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 3 */ { kind: 'when', file, line: 111, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
-  /* 4 */ { kind: 'if', file, line: 113, column: 8, text: 'off == {}' },
-  /* 5 */ { kind: 'if', file, line: 113, column: 41, text: 'listing.dynamic' },
-  /* 6 */ { kind: 'if', file, line: 129, column: 8, text: 'added != {} or removed != {}' },
-  /* 7 */ { kind: 'assign', file, line: 153, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
-  /* 8 */ { kind: 'assign', file, line: 154, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
-  /* 9 */ { kind: 'if', file, line: 159, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
-  /* 10 */ { kind: 'assign', file, line: 161, column: 5, text: 'obstacles := now', field: 'obstacles' },
-  /* 11 */ { kind: 'assign', file, line: 63, column: 5, text: 'installed := ring', field: 'installed' },
-  /* 12 */ { kind: 'assign', file, line: 64, column: 5, text: 'joined := members', field: 'joined' },
-  /* 13 */ { kind: 'assign', file, line: 65, column: 5, text: 'snapshots := {}', field: 'snapshots' },
-  /* 14 */ { kind: 'assign', file, line: 66, column: 5, text: 'roster := None', field: 'roster' },
-  /* 15 */ { kind: 'when', file, line: 70, column: 10, text: 'ring == installed', reason: 'the input is from an earlier ring' },
-  /* 16 */ { kind: 'if', file, line: 71, column: 8, text: 'listing.dynamic' },
-  /* 17 */ { kind: 'when', file, line: 75, column: 10, text: 'succeeded', reason: 'the reload failed, so the previous nodelist still applies' },
-  /* 18 */ { kind: 'when', file, line: 76, column: 10, text: 'now != listing', reason: 'the nodelist is unchanged' },
-  /* 19 */ { kind: 'assign', file, line: 78, column: 5, text: 'listing := now', field: 'listing' },
-  /* 20 */ { kind: 'when', file, line: 79, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the nodelist is not dynamic' },
-  /* 21 */ { kind: 'assign', file, line: 80, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
-  /* 22 */ { kind: 'when', file, line: 100, column: 10, text: 'snapshot.ring == installed', reason: 'the input is from an earlier ring' },
-  /* 23 */ { kind: 'assign', file, line: 101, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
-  /* 24 */ { kind: 'when', file, line: 105, column: 10, text: 'roster != Some(now)', reason: 'the value is unchanged' },
-  /* 25 */ { kind: 'assign', file, line: 106, column: 5, text: 'roster := Some(now)', field: 'roster' },
+  /* 0 */ { kind: 'when', file, line: 93, column: 10, text: 'listing.dynamic and listing.ids != {} and peers != reached', reason: 'they stay' },
+  /* 1 */ { kind: 'assign', file, line: 94, column: 5, text: 'reached := peers', field: 'reached' },
+  /* 2 */ { kind: 'when', file, line: 112, column: 10, text: 'roster is Some(cib) and cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 3 */ { kind: 'when', file, line: 112, column: 34, text: 'cib.quorate', reason: 'a CIB changes with quorum only' },
+  /* 4 */ { kind: 'if', file, line: 114, column: 8, text: 'off == {}' },
+  /* 5 */ { kind: 'if', file, line: 114, column: 41, text: 'listing.dynamic' },
+  /* 6 */ { kind: 'if', file, line: 130, column: 8, text: 'added != {} or removed != {}' },
+  /* 7 */ { kind: 'assign', file, line: 154, column: 5, text: 'delisted := delisted - (snapshots[self].delisted - kept)', field: 'delisted' },
+  /* 8 */ { kind: 'assign', file, line: 155, column: 5, text: 'snapshots := { n: s with { delisted: s.delisted & kept } for n, s in snapshots }', field: 'snapshots' },
+  /* 9 */ { kind: 'if', file, line: 160, column: 10, text: 'get(obstacles, node) != Some(obstacle)' },
+  /* 10 */ { kind: 'assign', file, line: 162, column: 5, text: 'obstacles := now', field: 'obstacles' },
+  /* 11 */ { kind: 'assign', file, line: 64, column: 5, text: 'installed := ring', field: 'installed' },
+  /* 12 */ { kind: 'assign', file, line: 65, column: 5, text: 'joined := members', field: 'joined' },
+  /* 13 */ { kind: 'assign', file, line: 66, column: 5, text: 'snapshots := {}', field: 'snapshots' },
+  /* 14 */ { kind: 'assign', file, line: 67, column: 5, text: 'roster := None', field: 'roster' },
+  /* 15 */ { kind: 'when', file, line: 71, column: 10, text: 'ring == installed', reason: 'the input is from an earlier ring' },
+  /* 16 */ { kind: 'if', file, line: 72, column: 8, text: 'listing.dynamic' },
+  /* 17 */ { kind: 'when', file, line: 76, column: 10, text: 'succeeded', reason: 'the reload failed, so the previous nodelist still applies' },
+  /* 18 */ { kind: 'when', file, line: 77, column: 10, text: 'now != listing', reason: 'the nodelist is unchanged' },
+  /* 19 */ { kind: 'assign', file, line: 79, column: 5, text: 'listing := now', field: 'listing' },
+  /* 20 */ { kind: 'when', file, line: 80, column: 10, text: 'before.dynamic or now.dynamic', reason: 'the nodelist is not dynamic' },
+  /* 21 */ { kind: 'assign', file, line: 81, column: 5, text: 'delisted := if now.ids == {} then {} else delisted + before.ids - now.ids', field: 'delisted' },
+  /* 22 */ { kind: 'when', file, line: 101, column: 10, text: 'snapshot.ring == installed', reason: 'the input is from an earlier ring' },
+  /* 23 */ { kind: 'assign', file, line: 102, column: 5, text: 'snapshots[from] := snapshot', field: 'snapshots' },
+  /* 24 */ { kind: 'when', file, line: 106, column: 10, text: 'roster != Some(now)', reason: 'the value is unchanged' },
+  /* 25 */ { kind: 'assign', file, line: 107, column: 5, text: 'roster := Some(now)', field: 'roster' },
 ]
 
 const rules: Rules<NodelistConfig, NodelistState> = {
@@ -551,7 +552,7 @@ const rules: Rules<NodelistConfig, NodelistState> = {
   draft: (before, write) => produce<NodelistState, Open<NodelistState>>(before, write),
 }
 
-/** spec/cluster/nodelist.mu:43 */
+/** spec/cluster/nodelist.mu:44 */
 export const Nodelist: Machine<NodelistConfig, NodelistState, {
   hears: Regular | SyncDone | Relisted | NodelistShared | RosterIs,
   emits: ShareNodelist | PeersAre | Amend | Deferred,

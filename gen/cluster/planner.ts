@@ -40,6 +40,13 @@ import {
 import { nodeHistoryOf, withTransientValue } from '../cluster/outcomes.ts'
 import { withNodeHistory } from '../cluster/peers.ts'
 import { withNewcomersBanned } from '../cluster/planner/bans.ts'
+import {
+  hasOperations,
+  outlivesTicket,
+  withFencingOf,
+  withoutFailedStops,
+  withoutFencing,
+} from '../cluster/planner/dead-man.ts'
 import { promotionRetry, withPromotionsPaused } from '../cluster/planner/promotions.ts'
 import { type Replan, ReplanShape } from '../cluster/planner/replanning.ts'
 import { probesFirst, withoutAnsweredProbes } from '../cluster/probes-first.ts'
@@ -77,7 +84,7 @@ import {
   withoutStartupFencing,
   withoutWaitingStarts,
 } from '../cluster/ticket-loss.ts'
-import { gateProtocol, protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
+import { deadManProtocol, gateProtocol, protocolVersion, unfencingProtocol } from '../cluster/versions.ts'
 import type { Cib } from '../policy/cib.ts'
 import { taskMigrateFrom, taskMigrateTo, taskNotify, taskPromote, taskStart } from '../policy/ocf.ts'
 import { type Transition, TransitionShape } from '../policy/scheduler.ts'
@@ -100,7 +107,7 @@ const { itemAt, replaceAt } = partialOps(file)
  * - `urgent`: a ticket is lost while actions are in flight, or while the cluster is `startingUp` and waits for its nodes.
  * - `hasLeftovers`: a member has yet to probe a resource that its previous daemon may have left active.
  *
- * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:39)
+ * The other fields are the controller's variables of the same names. (spec/cluster/planner.mu:40)
  */
 export type PlanInput = Rec & {
   readonly cluster: Cluster
@@ -110,6 +117,7 @@ export type PlanInput = Rec & {
   readonly startingUp: boolean
   readonly hasLeftovers: boolean
   readonly unfencingFailed: boolean
+  readonly deadManFailed: boolean
   readonly rebooting: SortedSet<NodeId>
   readonly inGracePeriod: SortedSet<NodeId>
   readonly doubted: SortedSet<string>
@@ -122,14 +130,16 @@ export type PlanInput = Rec & {
  * - `steps`: what to execute. Unless the plan `begins` a transition, they only clear fail counts, and the aborted transition remains.
  * - `replans`: when and why to plan again. Without any, the cluster rests after these steps.
  * - `notifiesOnce`: the next plan would only repeat the notifications until a fencing or another action has ended.
+ * - `bypassesFencing`: the steps are those of `cluster/planner/dead-man`, whose graph says nothing about unclean nodes.
  * - `cluster`, `transition`, `graph`: the replica with its locks, and the scheduler's result. Its `deferred` actions are no steps.
- * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:74)
+ * - `doubted`, `locks`: the new values of these inputs. (spec/cluster/planner.mu:77)
  */
 export type TransitionPlan = Rec & {
   readonly steps: SortedMap<number, Step>
   readonly replans: List<Replan>
   readonly begins: boolean
   readonly notifiesOnce: boolean
+  readonly bypassesFencing: boolean
   readonly cluster: Cluster
   readonly transition: Transition
   readonly graph: SortedMap<number, Step>
@@ -150,6 +160,7 @@ export const PlanInputShape: RecordShape = {
     { name: 'startingUp', shape: { kind: 'bool' } },
     { name: 'hasLeftovers', shape: { kind: 'bool' } },
     { name: 'unfencingFailed', shape: { kind: 'bool' } },
+    { name: 'deadManFailed', shape: { kind: 'bool' } },
     { name: 'rebooting', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'inGracePeriod', shape: { kind: 'set', of: { kind: 'node' } } },
     { name: 'doubted', shape: { kind: 'set', of: { kind: 'text' } } },
@@ -171,6 +182,7 @@ export const TransitionPlanShape: RecordShape = {
     { name: 'replans', shape: { kind: 'list', of: ReplanShape } },
     { name: 'begins', shape: { kind: 'bool' } },
     { name: 'notifiesOnce', shape: { kind: 'bool' } },
+    { name: 'bypassesFencing', shape: { kind: 'bool' } },
     { name: 'cluster', shape: ClusterShape },
     { name: 'transition', shape: TransitionShape },
     { name: 'graph', shape: { kind: 'map', key: { kind: 'int' }, of: StepShape } },
@@ -189,6 +201,7 @@ const PlanInput$ = maker<PlanInput>(
   'startingUp',
   'hasLeftovers',
   'unfencingFailed',
+  'deadManFailed',
   'rebooting',
   'inGracePeriod',
   'doubted',
@@ -196,11 +209,13 @@ const PlanInput$ = maker<PlanInput>(
   'pausedPromotions',
   'memory',
 )
+const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 const TransitionPlan$ = maker<TransitionPlan>(
   'steps',
   'replans',
   'begins',
   'notifiesOnce',
+  'bypassesFencing',
   'cluster',
   'transition',
   'graph',
@@ -210,9 +225,8 @@ const TransitionPlan$ = maker<TransitionPlan>(
 )
 const ReplanAtOnce$ = maker<Replan>('kind', 'reason')
 const Passes$ = maker<Deed>('kind')
-const ReplanAfterActions$ = maker<Replan>('kind', 'reason')
 
-/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:56) */
+/** The input for a cluster in which nothing is in flight or in doubt. (spec/cluster/planner.mu:58) */
 export function idleInput(cib: Cib): PlanInput {
   return PlanInput$({
     cluster: Cluster$({ source: '', cib, hosts: emptyMap<NodeId, number>() }),
@@ -222,6 +236,7 @@ export function idleInput(cib: Cib): PlanInput {
     startingUp: false,
     hasLeftovers: false,
     unfencingFailed: false,
+    deadManFailed: false,
     rebooting: emptySet<NodeId>(),
     inGracePeriod: emptySet<NodeId>(),
     doubted: emptySet<string>(),
@@ -231,8 +246,48 @@ export function idleInput(cib: Cib): PlanInput {
   })
 }
 
-/** spec/cluster/planner.mu:87 */
+/** spec/cluster/planner.mu:91 */
 export function planTransition(input2: PlanInput): TransitionPlan {
+  const plan = regularPlan(input2)
+  const isStuck = input2.protocol >= deadManProtocol &&
+    outlivesTicket(plan.transition.work, plan.graph, input2.deadManFailed)
+  return isStuck ? stoppingUnfenced(plan, input2) : plan
+}
+
+/** Replaces a plan by the stops for a lost ticket, if any can begin. (spec/cluster/planner.mu:99) */
+export function stoppingUnfenced(regular: TransitionPlan, input2: PlanInput): TransitionPlan {
+  const cib = withoutFencing(schedulerInput(regular.cluster.cib, alter(input2, { urgent: true })))
+  const transition = scheduleWithoutDeadlock(assumingActive(cib))
+  const graph = canonicalSteps(transition)
+  const stops = possibleSteps(
+    urgentSteps(withoutFailedStops(graph, cib), input2.earlier, cib),
+    input2,
+    cib,
+    transition.work,
+  )
+  if (!hasOperations(stops)) {
+    return regular
+  }
+  return alter(regular, {
+    steps: withFencingOf(stops, regular.steps),
+    replans: List.of<Replan>(
+      ReplanAfterActions$({ kind: 'ReplanAfterActions', reason: 'only the stops for a lost ticket are taken' }),
+    ),
+    begins: true,
+    notifiesOnce: false,
+    bypassesFencing: true,
+    transition,
+    graph,
+    deferred: without(
+      setOf<number>(graph.values.map(s => s.action)),
+      setOf<number>(pairs(stops).filter(([id, s2]) => id >= 0).map(([id, s2]) => s2.action)),
+    ),
+    locks: input2.locks,
+  })
+}
+
+/** spec/cluster/planner.mu:123 */
+export function regularPlan(input2: PlanInput): TransitionPlan {
   const cluster = withLocks(input2.cluster, input2.locks)
   const cib = schedulerInput(cluster.cib, input2)
   const assumed = assumingPromoted(cib)
@@ -244,6 +299,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
     replans: List.of<Replan>(),
     begins: false,
     notifiesOnce: false,
+    bypassesFencing: false,
     cluster,
     transition,
     graph,
@@ -315,7 +371,7 @@ export function planTransition(input2: PlanInput): TransitionPlan {
 
 /**
  * A deleted resource may be configured again, so it stays in doubt while it may still arrive, or the gate waits for its probe.
- * (spec/cluster/planner.mu:141)
+ * (spec/cluster/planner.mu:177)
  */
 export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string> {
   if (size(input2.doubted) === 0) {
@@ -331,12 +387,12 @@ export function lastingDoubts(input2: PlanInput, work: Work_): SortedSet<string>
   return union(configured, intersect(input2.doubted, keysOf(input2.memory.unverified)))
 }
 
-/** spec/cluster/planner.mu:149 */
+/** spec/cluster/planner.mu:185 */
 export function hostsAmong(cluster: Cluster, nodes: SortedSet<NodeId>): SortedSet<number> {
   return toSet(valuesOf(keepKeys(cluster.hosts, nodes)))
 }
 
-/** spec/cluster/planner.mu:153 */
+/** spec/cluster/planner.mu:189 */
 export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   let cib2: Cib = cib
   if (!input2.urgent) {
@@ -346,9 +402,9 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   cib2 = withSafeMigrations(cib2)
   cib2 = withoutOldRoutes(cib2)
   for (const h of hostsAmong(input2.cluster, input2.rebooting).items) {
-    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '164:52')), 'standby', booleanValue(true))
+    const history = withTransientValue(nodeHistoryOf(itemAt(cib2.nodes, h, '200:52')), 'standby', booleanValue(true))
     cib2 = alter(cib2, {
-      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '165:37'), history), '165:5'),
+      nodes: replaceAt(cib2.nodes, h, withNodeHistory(itemAt(cib2.nodes, h, '201:37'), history), '201:5'),
     })
   }
   if (input2.protocol < gateProtocol) {
@@ -361,7 +417,7 @@ export function schedulerInput(cib: Cib, input2: PlanInput): Cib {
   return cib2
 }
 
-/** The fail counts to clear before anything else. (spec/cluster/planner.mu:179) */
+/** The fail counts to clear before anything else. (spec/cluster/planner.mu:215) */
 export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, work: Work_): SortedMap<number, Step> {
   if (input2.urgent) {
     return emptyMap<number, Step>()
@@ -372,7 +428,7 @@ export function clearingsDue(graph: SortedMap<number, Step>, input2: PlanInput, 
 
 /**
  * A probe may find a promoted instance, or a resource with the opposite ticket constraint.
- * (spec/cluster/planner.mu:186)
+ * (spec/cluster/planner.mu:222)
  */
 export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: number): SortedMap<number, Step> {
   let steps2: SortedMap<number, Step> = steps
@@ -382,7 +438,7 @@ export function afterProbes(steps: SortedMap<number, Step>, cib: Cib, protocol: 
 
 /**
  * Removes the steps that have to wait for an event, and the orderings that would never be met.
- * (spec/cluster/planner.mu:191)
+ * (spec/cluster/planner.mu:227)
  */
 export function possibleSteps(
   steps: SortedMap<number, Step>,
@@ -407,7 +463,7 @@ export function possibleSteps(
   return steps2
 }
 
-/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:207) */
+/** Removes the steps that the answer of a probe may make wrong. (spec/cluster/planner.mu:243) */
 export function informedSteps(
   steps: SortedMap<number, Step>,
   input2: PlanInput,
@@ -430,13 +486,13 @@ export function informedSteps(
   return steps2
 }
 
-/** spec/cluster/planner.mu:223 */
+/** spec/cluster/planner.mu:259 */
 export function probesMayFindActive(input2: PlanInput): boolean {
   return input2.hasLeftovers ||
     input2.cluster.cib.nodes.items.some(node => nodeHistoryOf(node).histories.items.some(h => h.cleanedUp))
 }
 
-/** spec/cluster/planner.mu:226 */
+/** spec/cluster/planner.mu:262 */
 export function secureMigrations(
   steps: SortedMap<number, Step>,
   work: Work_,
@@ -461,7 +517,7 @@ export function secureMigrations(
 
 /**
  * Planning until the graph is empty would never end: for some configurations, each graph restarts a resource.
- * (spec/cluster/planner.mu:248)
+ * (spec/cluster/planner.mu:284)
  */
 export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsProbes: boolean): List<string> {
   const work = plan.transition.work
@@ -492,7 +548,7 @@ export function reasonsToReplan(plan: TransitionPlan, input2: PlanInput, awaitsP
   return new List<string>(pairs(reasons).filter(([reason, applies]) => applies).map(([reason, applies]) => reason))
 }
 
-/** spec/cluster/planner.mu:269 */
+/** spec/cluster/planner.mu:305 */
 export function notifiesBesideFencing(plan: TransitionPlan): boolean {
   return plan.replans.items.some(replan => replan.kind === 'ReplanAfterActions') &&
     plan.steps.values.some(s => s.deed.kind === 'Fences') &&

@@ -65,28 +65,13 @@ import { type Ring, RingShape } from '../totem/types.ts'
  * The guarantees of a cluster, stated over the real state of its machines rather than its nodes' beliefs. Models, the simulation and
  * `muster conform` check these monitors. The environment that simulates or observes the machines emits the signals.
  *
- * Assumptions:
+ * src/docs/run/assumptions.md lists the assumptions, each with a model that fails without it. Tickets add these:
  *
- * - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them. No probe, stop
- * or demotion has `on-fail=ignore`.
- * - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
- * operator confirms the fencing of a node only if it is off, and unfences a node only if it runs no resources.
- * - A device that isolates a node without resetting it says so: by `automatic` or `on_target`, by the lack of `on`, by
- * `pcmk_reboot_action=off`, or by `provides=unfencing`. An agent's own `reboot` resets the node. An isolated node is reset before it
- * rejoins if it runs an unmanaged resource, or if its state folder was replaced by one from an earlier boot
- * (see `cluster/rejoining`).
- * - A call of `on` has no effect after its timeout. If its caller is lost, a daemon that has consented to the call is in each ring that
- * fences the same target until then (see `cluster/fencer/consent`).
- * - A machine that the nodelist no longer has is off before the other nodes restart (see `cluster/identity`).
- * - Watchdogs work as `cluster/watchdog` assumes.
  * - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
  * ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon
  * on each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
  * restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
  * - A ticket daemon may lose its state folder, but is not given an old copy of it. A site that runs it as a cluster resource has fencing.
- * - An acknowledged change survives while one disk that stored it does.
- * - A change that adds a node or a satellite is on the disks of a quorum before all members restart. Only full disks can prevent that,
- * and the change is then not acknowledged (see `cluster/replication/storage`).
  */
 
 const file = 'spec/cluster/properties.mu'
@@ -94,39 +79,39 @@ const { round, valueAt } = partialOps(file)
 
 /**
  * A role of a resource. A promoted instance has both roles. Resources of two sites share a name only if they depend on one ticket.
- * (spec/cluster/properties.mu:37)
+ * (spec/cluster/properties.mu:22)
  */
 export type Role = Rec & { readonly resource: string; readonly promoted: boolean }
 
 /**
  * A resource has taken a role on the emitting machine. `most` is 1 for a primitive, and otherwise `clone-max` or `promoted-max`.
- * (spec/cluster/properties.mu:41)
+ * (spec/cluster/properties.mu:26)
  */
 export type Activated = Rec & { readonly kind: 'Activated'; readonly role: Role; readonly most: number }
 
-/** spec/cluster/properties.mu:42 */
+/** spec/cluster/properties.mu:27 */
 export type Deactivated = Rec & { readonly kind: 'Deactivated'; readonly role: Role }
 
 /**
  * A machine loses its power; `PoweredOn` means that it boots. The death of a daemon causes neither signal.
- * (spec/cluster/properties.mu:44)
+ * (spec/cluster/properties.mu:29)
  */
 export type PoweredOff = Rec & { readonly kind: 'PoweredOff'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:45 */
+/** spec/cluster/properties.mu:30 */
 export type PoweredOn = Rec & { readonly kind: 'PoweredOn'; readonly machine: NodeId }
 
 /**
  * The nodes of one cluster emit these four signals. `Revised`: a change is stored. `Acknowledged`: its success is reported to the
  * operator. `Superseded`: a new ring replaces the stored configuration, which is `preserved` if it stays on disk and any conflict is
- * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:81)
+ * reported. `InForce`: a quorate ring acts on a configuration. (spec/cluster/properties.mu:66)
  */
 export type Revised = Rec & { readonly kind: 'Revised'; readonly revision: Revision; readonly parent: Revision }
 
-/** spec/cluster/properties.mu:82 */
+/** spec/cluster/properties.mu:67 */
 export type Acknowledged = Rec & { readonly kind: 'Acknowledged'; readonly revision: Revision }
 
-/** spec/cluster/properties.mu:83 */
+/** spec/cluster/properties.mu:68 */
 export type Superseded = Rec & {
   readonly kind: 'Superseded'
   readonly old: Revision
@@ -134,34 +119,34 @@ export type Superseded = Rec & {
   readonly preserved: boolean
 }
 
-/** spec/cluster/properties.mu:84 */
+/** spec/cluster/properties.mu:69 */
 export type InForce = Rec & { readonly kind: 'InForce'; readonly ring: Ring; readonly revision: Revision }
 
 /**
  * Whether any two quorate partitions share a node with an intact disk: not with `two_node`, nor after a disk is lost or stale.
- * (spec/cluster/properties.mu:86)
+ * (spec/cluster/properties.mu:71)
  */
 export type QuorumsIntersect = Rec & { readonly kind: 'QuorumsIntersect'; readonly always: boolean }
 
 /**
  * Fabric devices have cut all paths of a machine to its storage, or have restored one. The machine keeps running. `clean`: it has
- * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:128)
+ * rejoined the cluster since it was fenced. (spec/cluster/properties.mu:113)
  */
 export type Isolated = Rec & { readonly kind: 'Isolated'; readonly machine: NodeId }
 
-/** spec/cluster/properties.mu:129 */
+/** spec/cluster/properties.mu:114 */
 export type Reconnected = Rec & { readonly kind: 'Reconnected'; readonly machine: NodeId; readonly clean: boolean }
 
 /**
  * A ring without a majority unfences one of its members, which may undo a concurrent fencing by the other nodes. `once` still applies.
- * (spec/cluster/properties.mu:131)
+ * (spec/cluster/properties.mu:116)
  */
 export type Contested = Rec & { readonly kind: 'Contested'; readonly machine: NodeId }
 
 /**
  * The faults ended long enough ago, there is quorum, and some member can fence each lost node. `runnable` gives the number of
  * instances that the CIB and the fail counts allow on the nodes that are up. `idle`: only recurring monitors run, and no transition is
- * open. (spec/cluster/properties.mu:214)
+ * open. (spec/cluster/properties.mu:199)
  */
 export type Quiescent = Rec & {
   readonly kind: 'Quiescent'
@@ -171,7 +156,7 @@ export type Quiescent = Rec & {
 
 /**
  * An agent asks for a transient promotion score for `machine`. The cluster promotes a resource that has no permanent score.
- * (spec/cluster/properties.mu:226)
+ * (spec/cluster/properties.mu:211)
  */
 export type ScoreRequested = Rec & {
   readonly kind: 'ScoreRequested'
@@ -179,7 +164,7 @@ export type ScoreRequested = Rec & {
   readonly machine: NodeId
 }
 
-/** spec/cluster/properties.mu:227 */
+/** spec/cluster/properties.mu:212 */
 export type PromotedByScore = Rec & { readonly kind: 'PromotedByScore'; readonly resource: string }
 
 export const RoleShape: RecordShape = {
@@ -301,12 +286,12 @@ export const PromotedByScoreShape: RecordShape = {
   fields: [{ name: 'resource', shape: { kind: 'text' } }],
 }
 
-/** spec/cluster/properties.mu:47 */
+/** spec/cluster/properties.mu:32 */
 export function placesOf(active: SortedMap<Role, SortedSet<NodeId>>, role: Role): SortedSet<NodeId> {
   return get(active, role) ?? emptySet<NodeId>()
 }
 
-/** spec/cluster/properties.mu:48 */
+/** spec/cluster/properties.mu:33 */
 export function activated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   role: Role,
@@ -318,7 +303,7 @@ export function activated(
   )
 }
 
-/** spec/cluster/properties.mu:50 */
+/** spec/cluster/properties.mu:35 */
 export function deactivated(
   active: SortedMap<Role, SortedSet<NodeId>>,
   roles: SortedSet<Role>,
@@ -334,12 +319,12 @@ export function deactivated(
   )
 }
 
-/** spec/cluster/properties.mu:53 */
+/** spec/cluster/properties.mu:38 */
 export function withinLimit(active: SortedMap<Role, SortedSet<NodeId>>, role: Role, most: number): boolean {
   return size(placesOf(active, role)) <= most
 }
 
-/** spec/cluster/properties.mu:216 */
+/** spec/cluster/properties.mu:201 */
 export function recovered(
   active: SortedMap<Role, SortedSet<NodeId>>,
   runnable: SortedMap<Role, number>,
@@ -386,26 +371,26 @@ function reactOfActiveOnce(name: string): Reaction<ActiveOnceWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:59 */
+/** spec/cluster/properties.mu:44 */
 function onActivated(x: ActiveOnceWork, { role, most }: Activated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(0, activated(state.active, role, node))
   x.assert(1, 'once', withinLimit(state.active, role, most))
 }
 
-/** spec/cluster/properties.mu:63 */
+/** spec/cluster/properties.mu:48 */
 function onDeactivated(x: ActiveOnceWork, { role }: Deactivated, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(2, deactivated(state.active, setOf<Role>([role, alter(role, { promoted: true })]), node))
 }
 
-/** spec/cluster/properties.mu:66 */
+/** spec/cluster/properties.mu:51 */
 function onPoweredOff(x: ActiveOnceWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.active = x.wrote(3, deactivated(state.active, keysOf(state.active), machine))
 }
 
-/** spec/cluster/properties.mu:67 */
+/** spec/cluster/properties.mu:52 */
 function onQuiescent(x: ActiveOnceWork, { runnable, idle }: Quiescent, node: NodeId): void {
   const { state } = x
   x.assert(4, 'recovers', recovered(state.active, runnable, idle))
@@ -418,11 +403,11 @@ const settingsOfActiveOnce: Settings<ActiveOnceConfig> = {
 }
 
 const sitesOfActiveOnce: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 60, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
-  /* 1 */ { kind: 'assert', file, line: 61, column: 18, text: 'withinLimit(active, role, most)' },
-  /* 2 */ { kind: 'assign', file, line: 64, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
-  /* 3 */ { kind: 'assign', file, line: 66, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
-  /* 4 */ { kind: 'assert', file, line: 67, column: 59, text: 'recovered(active, runnable, idle)' },
+  /* 0 */ { kind: 'assign', file, line: 45, column: 5, text: 'active := activated(active, role, node)', field: 'active' },
+  /* 1 */ { kind: 'assert', file, line: 46, column: 18, text: 'withinLimit(active, role, most)' },
+  /* 2 */ { kind: 'assign', file, line: 49, column: 5, text: 'active := deactivated(active, { role, role with { promoted: true } }, node)', field: 'active' },
+  /* 3 */ { kind: 'assign', file, line: 51, column: 36, text: 'active := deactivated(active, keys(active), machine)', field: 'active' },
+  /* 4 */ { kind: 'assert', file, line: 52, column: 59, text: 'recovered(active, runnable, idle)' },
 ]
 
 const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
@@ -438,12 +423,12 @@ const rulesOfActiveOnce: Rules<ActiveOnceConfig, ActiveOnceState> = {
   draft: (before, write) => produce<ActiveOnceState, Open<ActiveOnceState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:55 */
+/** spec/cluster/properties.mu:40 */
 export const ActiveOnce: Machine<ActiveOnceConfig, ActiveOnceState> = {
   kind: 'monitor',
   name: 'ActiveOnce',
   module: 'cluster/properties',
-  hash: '28d282687c02419c26abdbd7123b54e5a12320c6a1232ecedc0b99726e0396be',
+  hash: '719fcad993ba84d6e4bc0d8c198b835bafa49c1d5ff7bd4be4c1b17ef74ff1c8',
   config: settingsOfActiveOnce.fields,
   phases: [],
   state: rulesOfActiveOnce.state,
@@ -493,12 +478,12 @@ function reactOfSoundPlans(name: string): Reaction<SoundPlansWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:72 */
+/** spec/cluster/properties.mu:57 */
 function onActivationRefused(x: SoundPlansWork, node: NodeId): void {
   x.assert(0, 'nothingRefused', false)
 }
 
-/** spec/cluster/properties.mu:73 */
+/** spec/cluster/properties.mu:58 */
 function onPlansDiffer(x: SoundPlansWork, node: NodeId): void {
   x.assert(1, 'samePlans', false)
 }
@@ -510,8 +495,8 @@ const settingsOfSoundPlans: Settings<SoundPlansConfig> = {
 }
 
 const sitesOfSoundPlans: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 72, column: 57, text: 'false' },
-  /* 1 */ { kind: 'assert', file, line: 73, column: 46, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 57, column: 57, text: 'false' },
+  /* 1 */ { kind: 'assert', file, line: 58, column: 46, text: 'false' },
 ]
 
 const rulesOfSoundPlans: Rules<SoundPlansConfig, SoundPlansState> = {
@@ -523,13 +508,13 @@ const rulesOfSoundPlans: Rules<SoundPlansConfig, SoundPlansState> = {
 
 /**
  * The gate and the comparison of digests would hide the faults of a plan. This monitor reports them.
- * (spec/cluster/properties.mu:71)
+ * (spec/cluster/properties.mu:56)
  */
 export const SoundPlans: Machine<SoundPlansConfig, SoundPlansState> = {
   kind: 'monitor',
   name: 'SoundPlans',
   module: 'cluster/properties',
-  hash: '9dc506e538213716c4433e0140f1afc2da6e622ba8ecabcabbb13b0cb41458f8',
+  hash: '04c11ac805efbc7e7d01ec532bcfd1eaa9edc25ffffe28ff795249353db6d657',
   config: settingsOfSoundPlans.fields,
   phases: [],
   state: rulesOfSoundPlans.state,
@@ -592,25 +577,25 @@ function reactOfChangesKept(name: string): Reaction<ChangesKeptWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:110 */
+/** spec/cluster/properties.mu:95 */
 function onQuorumsIntersect(x: ChangesKeptWork, { always: now }: QuorumsIntersect, node: NodeId): void {
   const { state } = x
   state.intersecting = x.wrote(0, now)
 }
 
-/** spec/cluster/properties.mu:111 */
+/** spec/cluster/properties.mu:96 */
 function onRevised(x: ChangesKeptWork, { revision, parent }: Revised, node: NodeId): void {
   const { state } = x
   state.parents = x.wrote(1, put(state.parents, revision, parent))
 }
 
-/** spec/cluster/properties.mu:112 */
+/** spec/cluster/properties.mu:97 */
 function onAcknowledged(x: ChangesKeptWork, { revision }: Acknowledged, node: NodeId): void {
   const { state } = x
   state.acknowledged = x.wrote(2, union(state.acknowledged, setOf<Revision>([revision])))
 }
 
-/** spec/cluster/properties.mu:113 */
+/** spec/cluster/properties.mu:98 */
 function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superseded, node: NodeId): void {
   const { state } = x
   // nothing that was acknowledged is lost
@@ -619,7 +604,7 @@ function onSuperseded(x: ChangesKeptWork, { old, new: new2, preserved }: Superse
   x.assert(5, 'loserKept', preserved)
 }
 
-/** spec/cluster/properties.mu:118 */
+/** spec/cluster/properties.mu:103 */
 function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId): void {
   const { state } = x
   x.assert(
@@ -629,18 +614,18 @@ function onInForce(x: ChangesKeptWork, { ring, revision }: InForce, node: NodeId
   )
 }
 
-/** spec/cluster/properties.mu:121 */
+/** spec/cluster/properties.mu:106 */
 function onUnrecorded(x: ChangesKeptWork, node: NodeId): void {
   x.ignore('`lacks` allows for unknown revisions')
 }
 
-/** spec/cluster/properties.mu:95 */
+/** spec/cluster/properties.mu:80 */
 function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet<Revision> {
   let all: SortedSet<Revision> = setOf<Revision>([revision])
   let at2: Revision = revision
   for (let turn = 0; has(keysOf(state.parents), at2); turn++) {
-    round(turn, 1000000, '98:5')
-    at2 = valueAt(state.parents, at2, '99:13')
+    round(turn, 1000000, '83:5')
+    at2 = valueAt(state.parents, at2, '84:13')
     all = union(all, setOf<Revision>([at2]))
   }
   return only(all, r => r.epoch > 0)
@@ -648,7 +633,7 @@ function changesIn({ state }: ChangesKeptReading, revision: Revision): SortedSet
 
 /**
  * Whether a revision provably lacks one of these changes. Its ancestors may be unknown, if a trace omits the nodes that made them.
- * (spec/cluster/properties.mu:105)
+ * (spec/cluster/properties.mu:90)
  */
 function lacks(x: ChangesKeptReading, revision: Revision, changes: SortedSet<Revision>): boolean {
   const { state } = x
@@ -665,13 +650,13 @@ const settingsOfChangesKept: Settings<ChangesKeptConfig> = {
 }
 
 const sitesOfChangesKept: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 110, column: 46, text: 'intersecting := now', field: 'intersecting' },
-  /* 1 */ { kind: 'assign', file, line: 111, column: 42, text: 'parents[revision] := parent', field: 'parents' },
-  /* 2 */ { kind: 'assign', file, line: 112, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
-  /* 3 */ { kind: 'when', file, line: 114, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
-  /* 4 */ { kind: 'assert', file, line: 115, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
-  /* 5 */ { kind: 'assert', file, line: 116, column: 23, text: 'preserved' },
-  /* 6 */ { kind: 'assert', file, line: 119, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
+  /* 0 */ { kind: 'assign', file, line: 95, column: 46, text: 'intersecting := now', field: 'intersecting' },
+  /* 1 */ { kind: 'assign', file, line: 96, column: 42, text: 'parents[revision] := parent', field: 'parents' },
+  /* 2 */ { kind: 'assign', file, line: 97, column: 39, text: 'acknowledged := acknowledged + { revision }', field: 'acknowledged' },
+  /* 3 */ { kind: 'when', file, line: 99, column: 10, text: 'lacks(new, acknowledged & changesIn(old))', reason: 'nothing that was acknowledged is lost' },
+  /* 4 */ { kind: 'assert', file, line: 100, column: 27, text: 'not changesIn(new) subset changesIn(old)' },
+  /* 5 */ { kind: 'assert', file, line: 101, column: 23, text: 'preserved' },
+  /* 6 */ { kind: 'assert', file, line: 104, column: 25, text: 'not intersecting or not lacks(revision, { c for c in acknowledged where c.ring.seq < ring.seq })' },
 ]
 
 const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
@@ -685,12 +670,12 @@ const rulesOfChangesKept: Rules<ChangesKeptConfig, ChangesKeptState> = {
   draft: (before, write) => produce<ChangesKeptState, Open<ChangesKeptState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:88 */
+/** spec/cluster/properties.mu:73 */
 export const ChangesKept: Machine<ChangesKeptConfig, ChangesKeptState> = {
   kind: 'monitor',
   name: 'ChangesKept',
   module: 'cluster/properties',
-  hash: '42628fd189d7a42999bec87423dddb6a419484d87c0cf71d0e6066f88066138f',
+  hash: '9897a3e451a821b200be060523f880950822a8610d4b1e021b4282338a46bf6f',
   config: settingsOfChangesKept.fields,
   phases: [],
   state: rulesOfChangesKept.state,
@@ -765,7 +750,7 @@ function reactOfFencedIsOff(name: string): Reaction<FencedIsOffWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:143 */
+/** spec/cluster/properties.mu:128 */
 function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): void {
   const { state } = x
   // a further call of the same fencing
@@ -784,7 +769,7 @@ function onShoot(x: FencedIsOffWork, { node: target }: Shoot, node: NodeId): voi
   )
 }
 
-/** spec/cluster/properties.mu:148 */
+/** spec/cluster/properties.mu:133 */
 function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(3, union(state.off, setOf<NodeId>([machine])))
@@ -792,25 +777,25 @@ function onPoweredOffOfFencedIsOff(x: FencedIsOffWork, { machine }: PoweredOff, 
   state.survivors = x.wrote(5, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:153 */
+/** spec/cluster/properties.mu:138 */
 function onPoweredOn(x: FencedIsOffWork, { machine }: PoweredOn, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(6, without(state.off, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:154 */
+/** spec/cluster/properties.mu:139 */
 function onIsolated(x: FencedIsOffWork, { machine }: Isolated, node: NodeId): void {
   const { state } = x
   state.isolated = x.wrote(7, union(state.isolated, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:155 */
+/** spec/cluster/properties.mu:140 */
 function onContested(x: FencedIsOffWork, { machine }: Contested, node: NodeId): void {
   const { state } = x
   state.survivors = x.wrote(8, mapValues(state.survivors, alive => without(alive, setOf<NodeId>([machine]))))
 }
 
-/** spec/cluster/properties.mu:158 */
+/** spec/cluster/properties.mu:143 */
 function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node: NodeId): void {
   const { state } = x
   x.assert(9, 'staysIsolated', clean || !has(state.confined, machine))
@@ -818,7 +803,7 @@ function onReconnected(x: FencedIsOffWork, { machine, clean }: Reconnected, node
   state.confined = x.wrote(11, without(state.confined, setOf<NodeId>([machine])))
 }
 
-/** spec/cluster/properties.mu:163 */
+/** spec/cluster/properties.mu:148 */
 function onFencingOver(
   x: FencedIsOffWork,
   { node: target, action, done: done2, succeeded }: FencingOver,
@@ -836,7 +821,7 @@ function onFencingOver(
   )
 }
 
-/** spec/cluster/properties.mu:171 */
+/** spec/cluster/properties.mu:156 */
 function onCrash(x: FencedIsOffWork, node: NodeId): void {
   const { state } = x
   state.targets = x.wrote(16, dropKeys(state.targets, setOf<NodeId>([node])))
@@ -850,24 +835,24 @@ const settingsOfFencedIsOff: Settings<FencedIsOffConfig> = {
 }
 
 const sitesOfFencedIsOff: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 144, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
-  /* 1 */ { kind: 'assign', file, line: 145, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
-  /* 2 */ { kind: 'assign', file, line: 146, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
-  /* 3 */ { kind: 'assign', file, line: 149, column: 5, text: 'off := off + { machine }', field: 'off' },
-  /* 4 */ { kind: 'assign', file, line: 150, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 5 */ { kind: 'assign', file, line: 151, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 6 */ { kind: 'assign', file, line: 153, column: 35, text: 'off := off - { machine }', field: 'off' },
-  /* 7 */ { kind: 'assign', file, line: 154, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
-  /* 8 */ { kind: 'assign', file, line: 156, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
-  /* 9 */ { kind: 'assert', file, line: 159, column: 27, text: 'clean or machine not in confined' },
-  /* 10 */ { kind: 'assign', file, line: 160, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
-  /* 11 */ { kind: 'assign', file, line: 161, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
-  /* 12 */ { kind: 'if', file, line: 165, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
-  /* 13 */ { kind: 'assert', file, line: 166, column: 25, text: 'target in isolated' },
-  /* 14 */ { kind: 'assign', file, line: 167, column: 7, text: 'confined := confined + { target }', field: 'confined' },
-  /* 15 */ { kind: 'assign', file, line: 169, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
-  /* 16 */ { kind: 'assign', file, line: 172, column: 5, text: 'targets := targets - { node }', field: 'targets' },
-  /* 17 */ { kind: 'assign', file, line: 173, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
+  /* 0 */ { kind: 'when', file, line: 129, column: 10, text: 'target not in get(targets, node) ?? {}', reason: 'a further call of the same fencing' },
+  /* 1 */ { kind: 'assign', file, line: 130, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) + { target }', field: 'targets' },
+  /* 2 */ { kind: 'assign', file, line: 131, column: 5, text: 'survivors[node] := (get(survivors, node) ?? {}) + { target } - off', field: 'survivors' },
+  /* 3 */ { kind: 'assign', file, line: 134, column: 5, text: 'off := off + { machine }', field: 'off' },
+  /* 4 */ { kind: 'assign', file, line: 135, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 5 */ { kind: 'assign', file, line: 136, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 6 */ { kind: 'assign', file, line: 138, column: 35, text: 'off := off - { machine }', field: 'off' },
+  /* 7 */ { kind: 'assign', file, line: 139, column: 34, text: 'isolated := isolated + { machine }', field: 'isolated' },
+  /* 8 */ { kind: 'assign', file, line: 141, column: 5, text: 'survivors := { n: alive - { machine } for n, alive in survivors }', field: 'survivors' },
+  /* 9 */ { kind: 'assert', file, line: 144, column: 27, text: 'clean or machine not in confined' },
+  /* 10 */ { kind: 'assign', file, line: 145, column: 5, text: 'isolated := isolated - { machine }', field: 'isolated' },
+  /* 11 */ { kind: 'assign', file, line: 146, column: 5, text: 'confined := confined - { machine }', field: 'confined' },
+  /* 12 */ { kind: 'if', file, line: 150, column: 8, text: 'done and action != "on" and target not in hit + off and selfReset not in succeeded' },
+  /* 13 */ { kind: 'assert', file, line: 151, column: 25, text: 'target in isolated' },
+  /* 14 */ { kind: 'assign', file, line: 152, column: 7, text: 'confined := confined + { target }', field: 'confined' },
+  /* 15 */ { kind: 'assign', file, line: 154, column: 5, text: 'targets[node] := (get(targets, node) ?? {}) - { target }', field: 'targets' },
+  /* 16 */ { kind: 'assign', file, line: 157, column: 5, text: 'targets := targets - { node }', field: 'targets' },
+  /* 17 */ { kind: 'assign', file, line: 158, column: 5, text: 'survivors := survivors - { node }', field: 'survivors' },
 ]
 
 const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
@@ -891,12 +876,12 @@ const rulesOfFencedIsOff: Rules<FencedIsOffConfig, FencedIsOffState> = {
   draft: (before, write) => produce<FencedIsOffState, Open<FencedIsOffState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:133 */
+/** spec/cluster/properties.mu:118 */
 export const FencedIsOff: Machine<FencedIsOffConfig, FencedIsOffState> = {
   kind: 'monitor',
   name: 'FencedIsOff',
   module: 'cluster/properties',
-  hash: '5e7227318f1f1fa7028c97b5a4dbe46bfd0f4daed3c1c103e369c65e204c4565',
+  hash: 'fcebe5182f8157dab864d6276a938aa0e7c155b0dff0f99dd5e6aa5436e6a4b1',
   config: settingsOfFencedIsOff.fields,
   phases: [],
   state: rulesOfFencedIsOff.state,
@@ -970,7 +955,7 @@ function reactOfResetInTime(name: string): Reaction<ResetInTimeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:187 */
+/** spec/cluster/properties.mu:172 */
 function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void {
   const { state } = x
   if (x.asked(2, quorate && !has(state.departed, node))) {
@@ -978,12 +963,12 @@ function onServing(x: ResetInTimeWork, { quorate }: Serving, node: NodeId): void
   }
 }
 
-/** spec/cluster/properties.mu:190 */
+/** spec/cluster/properties.mu:175 */
 function onPoweredOffOfResetInTime(x: ResetInTimeWork, { machine }: PoweredOff, node: NodeId): void {
   clear(x, machine)
 }
 
-/** spec/cluster/properties.mu:191 */
+/** spec/cluster/properties.mu:176 */
 function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): void {
   const { state } = x
   if (!x.asked(4, vacant)) return x.refuse(4) // it leaves something running
@@ -991,13 +976,13 @@ function onDeparting(x: ResetInTimeWork, { vacant }: Departing, node: NodeId): v
   clear(x, node)
 }
 
-/** spec/cluster/properties.mu:196 */
+/** spec/cluster/properties.mu:181 */
 function onCrashOfResetInTime(x: ResetInTimeWork, node: NodeId): void {
   const { state } = x
   state.departed = x.wrote(6, without(state.departed, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:201 */
+/** spec/cluster/properties.mu:186 */
 function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: NodeId): void {
   const { state } = x
   state.unreset = x.wrote(
@@ -1010,13 +995,13 @@ function onAwaitReset(x: ResetInTimeWork, { node: target }: AwaitReset, node: No
   )
 }
 
-/** spec/cluster/properties.mu:204 */
+/** spec/cluster/properties.mu:189 */
 function onResetOver(x: ResetInTimeWork, { node: target, done: done2 }: ResetOver, node: NodeId): void {
   const { state } = x
-  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '205:48'), target))
+  x.assert(8, 'wasReset', !done2 || !has(valueAt(state.unreset, node, '190:48'), target))
 }
 
-/** spec/cluster/properties.mu:197 */
+/** spec/cluster/properties.mu:182 */
 function clear(x: ResetInTimeWork, machine: NodeId): void {
   const { state } = x
   state.served = x.wrote(0, without(state.served, setOf<NodeId>([machine])))
@@ -1030,15 +1015,15 @@ const settingsOfResetInTime: Settings<ResetInTimeConfig> = {
 }
 
 const sitesOfResetInTime: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 198, column: 5, text: 'served := served - { machine }', field: 'served' },
-  /* 1 */ { kind: 'assign', file, line: 199, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
-  /* 2 */ { kind: 'if', file, line: 188, column: 8, text: 'quorate and node not in departed' },
-  /* 3 */ { kind: 'assign', file, line: 188, column: 43, text: 'served := served + { node }', field: 'served' },
-  /* 4 */ { kind: 'when', file, line: 192, column: 10, text: 'vacant', reason: 'it leaves something running' },
-  /* 5 */ { kind: 'assign', file, line: 193, column: 5, text: 'departed := departed + { node }', field: 'departed' },
-  /* 6 */ { kind: 'assign', file, line: 196, column: 22, text: 'departed := departed - { node }', field: 'departed' },
-  /* 7 */ { kind: 'assign', file, line: 202, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
-  /* 8 */ { kind: 'assert', file, line: 205, column: 22, text: 'not done or target not in unreset[node]' },
+  /* 0 */ { kind: 'assign', file, line: 183, column: 5, text: 'served := served - { machine }', field: 'served' },
+  /* 1 */ { kind: 'assign', file, line: 184, column: 5, text: 'unreset := { n: all - { machine } for n, all in unreset }', field: 'unreset' },
+  /* 2 */ { kind: 'if', file, line: 173, column: 8, text: 'quorate and node not in departed' },
+  /* 3 */ { kind: 'assign', file, line: 173, column: 43, text: 'served := served + { node }', field: 'served' },
+  /* 4 */ { kind: 'when', file, line: 177, column: 10, text: 'vacant', reason: 'it leaves something running' },
+  /* 5 */ { kind: 'assign', file, line: 178, column: 5, text: 'departed := departed + { node }', field: 'departed' },
+  /* 6 */ { kind: 'assign', file, line: 181, column: 22, text: 'departed := departed - { node }', field: 'departed' },
+  /* 7 */ { kind: 'assign', file, line: 187, column: 5, text: 'unreset[node] := (get(unreset, node) ?? {}) + served & { target }', field: 'unreset' },
+  /* 8 */ { kind: 'assert', file, line: 190, column: 22, text: 'not done or target not in unreset[node]' },
 ]
 
 const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
@@ -1058,13 +1043,13 @@ const rulesOfResetInTime: Rules<ResetInTimeConfig, ResetInTimeState> = {
 
 /**
  * Checks that a node has been reset when it counts as fenced by its watchdog. The reset may precede the wait for it, and a node that
- * has shut down without active resources needs no reset. (spec/cluster/properties.mu:179)
+ * has shut down without active resources needs no reset. (spec/cluster/properties.mu:164)
  */
 export const ResetInTime: Machine<ResetInTimeConfig, ResetInTimeState> = {
   kind: 'monitor',
   name: 'ResetInTime',
   module: 'cluster/properties',
-  hash: 'e0c7c607456c62ecec6b4cf6c49a4de1acc769738cc582ce53d9fbf13774c249',
+  hash: 'c5380d7cc5f892fb189e6de228c0f54f72ec57a6e92afbc04dd67bd694a213f9',
   config: settingsOfResetInTime.fields,
   phases: [],
   state: rulesOfResetInTime.state,
@@ -1125,7 +1110,7 @@ function reactOfFreshScores(name: string): Reaction<FreshScoresWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/properties.mu:233 */
+/** spec/cluster/properties.mu:218 */
 function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreRequested, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(
@@ -1134,13 +1119,13 @@ function onScoreRequested(x: FreshScoresWork, { resource, machine }: ScoreReques
   )
 }
 
-/** spec/cluster/properties.mu:236 */
+/** spec/cluster/properties.mu:221 */
 function onCrashOfFreshScores(x: FreshScoresWork, node: NodeId): void {
   const { state } = x
   state.scored = x.wrote(1, dropKeys(state.scored, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/properties.mu:237 */
+/** spec/cluster/properties.mu:222 */
 function onPromotedByScore(x: FreshScoresWork, { resource }: PromotedByScore, node: NodeId): void {
   const { state } = x
   x.assert(2, 'freshScore', has(get(state.scored, node) ?? emptySet<string>(), resource))
@@ -1153,9 +1138,9 @@ const settingsOfFreshScores: Settings<FreshScoresConfig> = {
 }
 
 const sitesOfFreshScores: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 234, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
-  /* 1 */ { kind: 'assign', file, line: 236, column: 22, text: 'scored := scored - { node }', field: 'scored' },
-  /* 2 */ { kind: 'assert', file, line: 237, column: 61, text: 'resource in get(scored, node) ?? {}' },
+  /* 0 */ { kind: 'assign', file, line: 219, column: 5, text: 'scored[machine] := (get(scored, machine) ?? {}) + { resource }', field: 'scored' },
+  /* 1 */ { kind: 'assign', file, line: 221, column: 22, text: 'scored := scored - { node }', field: 'scored' },
+  /* 2 */ { kind: 'assert', file, line: 222, column: 61, text: 'resource in get(scored, node) ?? {}' },
 ]
 
 const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
@@ -1171,12 +1156,12 @@ const rulesOfFreshScores: Rules<FreshScoresConfig, FreshScoresState> = {
   draft: (before, write) => produce<FreshScoresState, Open<FreshScoresState>>(before, write),
 }
 
-/** spec/cluster/properties.mu:229 */
+/** spec/cluster/properties.mu:214 */
 export const FreshScores: Machine<FreshScoresConfig, FreshScoresState> = {
   kind: 'monitor',
   name: 'FreshScores',
   module: 'cluster/properties',
-  hash: '3f8f332caef9154656d3bb55464500b30eac73346cee796d1a8085665b5d0075',
+  hash: 'b8dabcb3d206ae22f972bc41e6a608701cab4f6beebd51889b6c4771211f2c20',
   config: settingsOfFreshScores.fields,
   phases: [],
   state: rulesOfFreshScores.state,

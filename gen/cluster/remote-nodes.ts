@@ -1388,7 +1388,7 @@ export const RemoteNodes: Machine<RemoteNodesConfig, RemoteNodesState, {
   kind: 'machine',
   name: 'RemoteNodes',
   module: 'cluster/remote-nodes',
-  hash: '43786a308e996e40a47ddf9d7cf71efaad208d895767c41fa3dbea5f79a7c2ce',
+  hash: '3fd3101e4f4ce7216f12ce15ce0067a5df384684a113c5f1e27bd23cdb85ae4d',
   config: settings.fields,
   phases: ['Dormant', 'Tracking'],
   state: rules.state,

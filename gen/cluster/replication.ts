@@ -5,6 +5,7 @@ import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../src/core/machine.ts'
 import {
   alter,
+  append,
   concat,
   dropKeys,
   emptyMap,
@@ -122,6 +123,16 @@ import {
   rightful,
 } from '../cluster/provenance.ts'
 import {
+  type CommitStateLoaded,
+  CommitStateLoadedShape,
+  type SaveCommitState,
+  SaveCommitStateShape,
+  type Uncommitted,
+  UncommittedShape,
+  presumedCommitted,
+  upToDate,
+} from '../cluster/replication/commits.ts'
+import {
   type CibWanted,
   CibWantedShape,
   type Described,
@@ -157,9 +168,24 @@ import {
   changesConfiguration,
   largestUncheckedEdit,
 } from '../cluster/replication/storage.ts'
-import { type Revision, RevisionShape, descends, extended, older, unused } from '../cluster/revisions.ts'
+import {
+  type CommitState,
+  CommitStateShape,
+  type Revision,
+  RevisionShape,
+  descends,
+  extended,
+  older,
+  unused,
+} from '../cluster/revisions.ts'
 import { withNodesChanged } from '../cluster/roster.ts'
-import { identityProtocol, oldestProtocol, protocolVersion } from '../cluster/versions.ts'
+import {
+  commitProtocol,
+  foundingProtocol,
+  identityProtocol,
+  oldestProtocol,
+  protocolVersion,
+} from '../cluster/versions.ts'
 import { type Block, type Rule, type Value, boolValue, emptyContext, merged } from '../policy/values.ts'
 import {
   type Regular,
@@ -184,6 +210,7 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  * configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
  * there is a conflict: the member preserves the loser on disk and reports it (`ConflictReport`).
  * `cluster/replication/introductions` first excludes the configurations of other clusters, and corrects the nodes of every CIB.
+ * `cluster/replication/commits` excludes the unacknowledged changes that the cluster has since done without.
  *
  * A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
  * and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
@@ -200,29 +227,29 @@ import { type QuorumChanged, QuorumChangedShape } from '../votequorum/messages.t
  */
 
 const file = 'spec/cluster/replication.mu'
-const { int, itemAt, max, min, replaceAt, valueAt } = partialOps(file)
+const { int, itemAt, max, maxOf, min, replaceAt, valueAt } = partialOps(file)
 
 /**
  * The contents of the disk. `discarded` holds the configurations that lost a conflict, until the operator replaces the CIB or resolves
- * them. (spec/cluster/replication.mu:42)
+ * them. (spec/cluster/replication.mu:44)
  */
 export type Stored = Rec & { readonly current: Configuration; readonly discarded: List<Configuration> }
 
-/** From the store, at startup. (spec/cluster/replication.mu:46) */
+/** From the store, at startup. (spec/cluster/replication.mu:48) */
 export type CibLoaded = Rec & { readonly kind: 'CibLoaded'; readonly stored: Stored | null }
 
-/** To the store. (spec/cluster/replication.mu:48) */
+/** To the store. (spec/cluster/replication.mu:50) */
 export type SaveCib = Rec & { readonly kind: 'SaveCib'; readonly stored: Stored }
 
 /**
  * To the runtime, on each new ring: make this losing configuration available to the operator.
- * (spec/cluster/replication.mu:50)
+ * (spec/cluster/replication.mu:52)
  */
 export type Discarded = Rec & { readonly kind: 'Discarded'; readonly configuration: Configuration }
 
 /**
  * Comes before the `RequestAnswered` to an edit whose base is not the cluster's revision. The edit will never take effect.
- * (spec/cluster/replication.mu:53)
+ * (spec/cluster/replication.mu:55)
  */
 export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
 
@@ -234,7 +261,7 @@ export type Stale = Rec & { readonly kind: 'Stale'; readonly id: number }
  * - `waiting`: the members whose `Applied` is outstanding; `None` until this node has applied the request on this ring.
  * - `revision`: the revision that the answer acknowledges.
  * - `repeated`: it is an edit that may have been sent on an earlier ring. `refused`: it is an edit whose base is stale.
- * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:81)
+ * - `unchecked`: the members whose `SpaceReport` is outstanding. (spec/cluster/replication.mu:86)
  */
 export type Pending = Rec & {
   readonly order: Order
@@ -246,7 +273,7 @@ export type Pending = Rec & {
   readonly refused: boolean
 }
 
-/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:91) */
+/** The contents of a member's `RevisionOffer`. (spec/cluster/replication.mu:96) */
 export type Offer = Rec & { readonly revision: Revision; readonly served: boolean; readonly protocol: number }
 
 export const StoredShape: RecordShape = {
@@ -319,6 +346,7 @@ const Retire$ = maker<Order>('kind')
 const Barrier$ = maker<Order>('kind')
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
 const HomeLoaded$ = maker<HomeLoaded>('kind', 'home')
+const CommitStateLoaded$ = maker<CommitStateLoaded>('kind', 'commit')
 const Ring$ = maker<Ring>('rep', 'seq')
 const SpaceReport$ = maker<CibWord>('kind', 'ring', 'asker', 'id', 'enough')
 const Announce$ = maker<Announce>('kind', 'word')
@@ -351,12 +379,16 @@ const CibWanted$ = maker<CibWanted>('kind')
 const StateSetAside$ = maker<StateSetAside>('kind', 'revision', 'established')
 const NodesCorrected$ = maker<NodesCorrected>('kind', 'before', 'after', 'dropped')
 const Revised$ = maker<Revised>('kind', 'revision', 'parent')
-const Stored$ = maker<Stored>('current', 'discarded')
-const SaveCib$ = maker<SaveCib>('kind', 'stored')
+const SaveCommitState$ = maker<SaveCommitState>('kind', 'commit')
+const CommitOffer$ = maker<CibWord>('kind', 'ring', 'commit')
+const RevisionStored$ = maker<CibWord>('kind', 'ring', 'revision')
+const Uncommitted$ = maker<Uncommitted>('request', 'revision')
 const Superseded$ = maker<Superseded>('kind', 'old', 'new', 'preserved')
 const Discarded$ = maker<Discarded>('kind', 'configuration')
 const KeepsAside$ = maker<CibWord>('kind', 'revisions')
 const Synchronized$ = maker<Synchronized>('kind', 'cluster', 'changed')
+const Stored$ = maker<Stored>('current', 'discarded')
+const SaveCib$ = maker<SaveCib>('kind', 'stored')
 const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
 const Obey$ = maker<Obey>('kind', 'order', 'from')
 const Unchanged$ = maker<Content>('kind')
@@ -369,28 +401,28 @@ export const mostDiscarded: number = 8
 
 /**
  * Applies a `Delta`. The list is empty if the delta was made from a different CIB.
- * (spec/cluster/replication.mu:56)
+ * (spec/cluster/replication.mu:58)
  */
 export function patched(cluster: Cluster, source: string, compiled: string): List<Cluster> {
   return external('cluster/replication.patched', cluster, source, compiled)
 }
 
-/** spec/cluster/replication.mu:57 */
+/** spec/cluster/replication.mu:59 */
 export function digestOf(source: string): string {
   return external('cluster/replication.digestOf', source)
 }
 
-/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:94) */
+/** The CIB with the standby settings from `SetStandby` applied. (spec/cluster/replication.mu:99) */
 export function effective(configuration2: Configuration): Cluster {
   let cluster: Cluster = configuration2.cluster
   for (const [n, on] of pairs(keepKeys(configuration2.standby, keysOf(cluster.hosts)))) {
-    const h = valueAt(cluster.hosts, n, '97:13')
+    const h = valueAt(cluster.hosts, n, '102:13')
     cluster = alter(cluster, {
       cib: alter(cluster.cib, {
         nodes: replaceAt(
           cluster.cib.nodes,
           h,
-          alter(itemAt(cluster.cib.nodes, h, '98:5'), {
+          alter(itemAt(cluster.cib.nodes, h, '103:5'), {
             permanent: concat(
               List.of<Block>(
                 Block$({
@@ -398,10 +430,10 @@ export function effective(configuration2: Configuration): Cluster {
                   values: mapOf<string, Value>([['standby', booleanValue(on)]]),
                 }),
               ),
-              itemAt(cluster.cib.nodes, h, '99:84').permanent,
+              itemAt(cluster.cib.nodes, h, '104:84').permanent,
             ),
           }),
-          '98:5',
+          '103:5',
         ),
       }),
     })
@@ -409,16 +441,16 @@ export function effective(configuration2: Configuration): Cluster {
   return cluster
 }
 
-/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:105) */
+/** The nodes that the CIB itself puts in standby. (spec/cluster/replication.mu:110) */
 export function standbyIn(cluster: Cluster): SortedSet<NodeId> {
   return setOf<NodeId>(
     pairs(cluster.hosts).filter(
-      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '109:28').permanent, emptyContext), 'standby', false)
+      ([n, h]) => boolValue(merged(itemAt(cluster.cib.nodes, h, '114:28').permanent, emptyContext), 'standby', false)
     ).map(([n, h]) => n),
   )
 }
 
-/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:113) */
+/** The resources whose parameters differ between two configurations. (spec/cluster/replication.mu:118) */
 export function redefined(before2: Configuration, after: Configuration): SortedSet<string> {
   return only(
     union(keysOf(before2.defined), keysOf(after.defined)),
@@ -426,7 +458,7 @@ export function redefined(before2: Configuration, after: Configuration): SortedS
   )
 }
 
-/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:121) */
+/** The CIB after an edit, or an empty list if the edit does not apply. (spec/cluster/replication.mu:126) */
 export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
   const it = edit.content
   if (it.kind === 'Unchanged') return List.of<Cluster>(cluster)
@@ -440,7 +472,7 @@ export function edited(cluster: Cluster, edit: Edit): List<Cluster> {
 
 /**
  * Requests that fail instead of being repeated on a new ring, because the facts behind them may no longer hold.
- * (spec/cluster/replication.mu:128)
+ * (spec/cluster/replication.mu:133)
  */
 export function isPerishable(order: Order): boolean {
   return order.kind === 'LeaseTicket' ||
@@ -449,7 +481,7 @@ export function isPerishable(order: Order): boolean {
     order.kind === 'FenceAtOnce'
 }
 
-/** spec/cluster/replication.mu:131 */
+/** spec/cluster/replication.mu:136 */
 export function needsQuorum(order: Order): boolean {
   return !(same(order, Retire$({ kind: 'Retire' })) ||
     same(order, Barrier$({ kind: 'Barrier' })) ||
@@ -461,6 +493,7 @@ export interface CibStoreConfig {}
 export interface CibStoreState {
   readonly stored: Stored | null
   readonly recordedHome: Home | null
+  readonly recordedCommit: CommitState | null
   readonly armed: SortedSet<Named>
 }
 
@@ -473,6 +506,7 @@ function freshOfCibStore(): CibStoreState {
   return {
     stored: null,
     recordedHome: null,
+    recordedCommit: null,
     armed: emptySet(),
   }
 }
@@ -482,6 +516,7 @@ function copyOfCibStore(state: CibStoreState): Open<CibStoreState> {
   return {
     stored: state.stored,
     recordedHome: state.recordedHome,
+    recordedCommit: state.recordedCommit,
     armed: state.armed,
   }
 }
@@ -490,12 +525,13 @@ function copyOfCibStore(state: CibStoreState): Open<CibStoreState> {
 function reactOfCibStore(name: string): Reaction<CibStoreWork> {
   return match<string, Reaction<CibStoreWork>>(name)
     .with('start', () => x => onStart(x))
+    .with('SaveCommitState', () => (x, { body }) => onSaveCommitState(x, body as SaveCommitState))
     .with('SaveHome', () => (x, { body }) => onSaveHome(x, body as SaveHome))
     .with('SaveCib', () => (x, { body }) => onSaveCib(x, body as SaveCib))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/replication.mu:65 */
+/** spec/cluster/replication.mu:68 */
 function onStart(x: CibStoreWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.stored }))
@@ -503,18 +539,28 @@ function onStart(x: CibStoreWork): void {
   if (home !== null) {
     x.emit(HomeLoaded$({ kind: 'HomeLoaded', home }))
   } else {}
+  const commit = state.recordedCommit
+  if (commit !== null) {
+    x.emit(CommitStateLoaded$({ kind: 'CommitStateLoaded', commit }))
+  } else {}
 }
 
-/** spec/cluster/replication.mu:69 */
+/** spec/cluster/replication.mu:73 */
+function onSaveCommitState(x: CibStoreWork, { commit }: SaveCommitState): void {
+  const { state } = x
+  state.recordedCommit = x.wrote(0, commit)
+}
+
+/** spec/cluster/replication.mu:74 */
 function onSaveHome(x: CibStoreWork, { home }: SaveHome): void {
   const { state } = x
-  state.recordedHome = x.wrote(0, home)
+  state.recordedHome = x.wrote(1, home)
 }
 
-/** spec/cluster/replication.mu:70 */
+/** spec/cluster/replication.mu:75 */
 function onSaveCib(x: CibStoreWork, { stored: now }: SaveCib): void {
   const { state } = x
-  state.stored = x.wrote(1, now)
+  state.stored = x.wrote(2, now)
 }
 
 const settingsOfCibStore: Settings<CibStoreConfig> = {
@@ -524,14 +570,16 @@ const settingsOfCibStore: Settings<CibStoreConfig> = {
 }
 
 const sitesOfCibStore: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 69, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
-  /* 1 */ { kind: 'assign', file, line: 70, column: 29, text: 'stored := Some(now)', field: 'stored' },
+  /* 0 */ { kind: 'assign', file, line: 73, column: 32, text: 'recordedCommit := commit', field: 'recordedCommit' },
+  /* 1 */ { kind: 'assign', file, line: 74, column: 23, text: 'recordedHome := Some(home)', field: 'recordedHome' },
+  /* 2 */ { kind: 'assign', file, line: 75, column: 29, text: 'stored := Some(now)', field: 'stored' },
 ]
 
 const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
   state: [
     { name: 'stored', shape: { kind: 'option', of: StoredShape }, durable: true },
     { name: 'recordedHome', shape: { kind: 'option', of: HomeShape }, durable: true },
+    { name: 'recordedCommit', shape: { kind: 'option', of: CommitStateShape }, durable: true },
   ],
   fresh: freshOfCibStore,
   react: reactOfCibStore,
@@ -540,25 +588,25 @@ const rulesOfCibStore: Rules<CibStoreConfig, CibStoreState> = {
 
 /**
  * The disk. It is a separate machine so that models can replace it with one that fails.
- * (spec/cluster/replication.mu:60)
+ * (spec/cluster/replication.mu:62)
  */
 export const CibStore: Machine<CibStoreConfig, CibStoreState, {
-  hears: SaveHome | SaveCib,
-  emits: CibLoaded | HomeLoaded,
+  hears: SaveCommitState | SaveHome | SaveCib,
+  emits: CibLoaded | HomeLoaded | CommitStateLoaded,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'CibStore',
   module: 'cluster/replication',
-  hash: 'ed87aef2351c407592767139948c9bd0d462ec0ea778c99f8bb1119cee7f6e1f',
+  hash: '1de34911f6cecb85a5fc9a6d8a657580164d92cb94c29b5732c8c01d9a62d896',
   config: settingsOfCibStore.fields,
   phases: [],
   state: rulesOfCibStore.state,
   timers: [],
   receives: [],
-  hears: [SaveHomeShape, SaveCibShape],
+  hears: [SaveCommitStateShape, SaveHomeShape, SaveCibShape],
   sends: [],
-  emits: [CibLoadedShape, HomeLoadedShape],
+  emits: [CibLoadedShape, HomeLoadedShape, CommitStateLoadedShape],
   sites: sitesOfCibStore,
   rules: rulesOfCibStore,
   configure: (self, given) => configure(settingsOfCibStore, self, given),
@@ -577,6 +625,10 @@ export interface ReplicatorConfig {
   readonly comparesDigests: boolean
   /** Whether the runtime answers `CheckSpace` and `CheckStored`. Without that, every save succeeds. */
   readonly checksStorage: boolean
+  /**
+   * Whether `cluster/replication/commits` applies. Daemons set this. Without it, every stored change counts as committed.
+   */
+  readonly tracksCommits: boolean
   /** The newest version of the controllers' protocol that this node has. */
   readonly protocol: number
 }
@@ -621,11 +673,22 @@ export interface ReplicatorState {
   readonly names: SortedMap<NodeId, NodeName>
   /** The members that the CIB must have. With a dynamic nodelist, `cluster/nodelist` adds them instead. */
   readonly joining: SortedSet<NodeId>
+  /** The result of `foundingNodes` when the ring chose its configuration. */
+  readonly founders: SortedSet<NodeId>
   /** The members whose revisions do not count. */
   readonly outsiders: SortedSet<NodeId>
   /** The ring waits for `SupplyCib`, and has the quorum for it. */
   readonly wantsCib: boolean
   readonly hasQuorum: boolean
+  readonly commitState: CommitState | null
+  /** The members' states when this ring formed. */
+  readonly commitOffers: SortedMap<NodeId, CommitState>
+  /** This ring has chosen its configuration, and all its members track commits. */
+  readonly committing: boolean
+  /** The revision that this node has last multicast on this ring, and those that have been delivered. */
+  readonly reportedRevision: Revision | null
+  readonly storedRevisions: SortedMap<NodeId, Revision>
+  readonly uncommitted: List<Uncommitted>
   readonly armed: SortedSet<Named>
 }
 
@@ -659,9 +722,16 @@ function freshOfReplicator({ config, self }: ReplicatorGiven): ReplicatorState {
     revisions: emptyMap<NodeId, Revision>(),
     names: emptyMap<NodeId, NodeName>(),
     joining: emptySet<NodeId>(),
+    founders: emptySet<NodeId>(),
     outsiders: emptySet<NodeId>(),
     wantsCib: false,
     hasQuorum: false,
+    commitState: null,
+    commitOffers: emptyMap<NodeId, CommitState>(),
+    committing: false,
+    reportedRevision: null,
+    storedRevisions: emptyMap<NodeId, Revision>(),
+    uncommitted: List.of<Uncommitted>(),
     armed: emptySet(),
   }
 }
@@ -692,9 +762,16 @@ function copyOfReplicator(state: ReplicatorState): Open<ReplicatorState> {
     revisions: state.revisions,
     names: state.names,
     joining: state.joining,
+    founders: state.founders,
     outsiders: state.outsiders,
     wantsCib: state.wantsCib,
     hasQuorum: state.hasQuorum,
+    commitState: state.commitState,
+    commitOffers: state.commitOffers,
+    committing: state.committing,
+    reportedRevision: state.reportedRevision,
+    storedRevisions: state.storedRevisions,
+    uncommitted: state.uncommitted,
     armed: state.armed,
   }
 }
@@ -722,6 +799,7 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
     .with('Described', () => (x, { body }) => onDescribed(x, body as Described))
     .with('RosterIs', () => (x, { body }) => onRosterIs(x, body as RosterIs))
     .with('SupplyCib', () => (x, { body }) => onSupplyCib(x, body as SupplyCib))
+    .with('CommitStateLoaded', () => (x, { body }) => onCommitStateLoaded(x, body as CommitStateLoaded))
     .with('CibLoaded', () => (x, { body }) => onCibLoaded(x, body as CibLoaded))
     .with('FirstCib', () => (x, { body }) => onFirstCib(x, body as FirstCib))
     .with('Transitional', () => x => onTransitional(x))
@@ -735,6 +813,8 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
         'Introduction',
         'Hands',
         'CibSupplied',
+        'CommitOffer',
+        'RevisionStored',
         'KeepsAside',
         'Asked',
         'Applied',
@@ -756,9 +836,9 @@ function reactOfReplicator(name: string, phase: ReplicatorPhase): Reaction<Repli
 /** spec/cluster/replication/storage.mu:45 */
 function onDiskChanged(x: ReplicatorWork, { full }: DiskChanged): void {
   const { state } = x
-  if (!x.asked(73, full !== state.diskFull)) return x.refuse(73) // the value is unchanged
-  state.diskFull = x.wrote(74, full)
-  if (x.asked(75, size(state.replicas) !== 0)) {
+  if (!x.asked(97, full !== state.diskFull)) return x.refuse(97) // the value is unchanged
+  state.diskFull = x.wrote(98, full)
+  if (x.asked(99, size(state.replicas) !== 0)) {
     reportDisk(x)
   }
 }
@@ -774,8 +854,8 @@ function onSpaceChecked(x: ReplicatorWork, { request, enough }: SpaceChecked): v
 /** spec/cluster/replication/storage.mu:88 */
 function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked): void {
   const { state } = x
-  if (!x.asked(76, same(request.ring, state.synced))) return x.refuse(76) // the input is from an earlier ring
-  if (x.asked(77, stored)) {
+  if (!x.asked(100, same(request.ring, state.synced))) return x.refuse(100) // the input is from an earlier ring
+  if (x.asked(101, stored)) {
     x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
   } else {
     x.emit(Announce$({
@@ -785,52 +865,53 @@ function onStoredChecked(x: ReplicatorWork, { request, stored }: StoredChecked):
   }
 }
 
-/** spec/cluster/replication/introductions.mu:61 */
+/** spec/cluster/replication/introductions.mu:63 */
 function onHomeLoaded(x: ReplicatorWork, { home: stored }: HomeLoaded): void {
   const { state } = x
-  state.home = x.wrote(78, stored)
+  state.home = x.wrote(102, stored)
 }
 
-/** spec/cluster/replication/introductions.mu:62 */
+/** spec/cluster/replication/introductions.mu:64 */
 function onQuorumChanged(x: ReplicatorWork, { quorate }: QuorumChanged): void {
-  const { state } = x
-  if (x.asked(79, state.description !== null)) {
-    state.hasQuorum = x.wrote(80, quorate)
+  const { config, state } = x
+  if (x.asked(103, state.description !== null || config.tracksCommits)) {
+    state.hasQuorum = x.wrote(104, quorate)
   }
+  recordUse(x)
 }
 
-/** spec/cluster/replication/introductions.mu:65 */
+/** spec/cluster/replication/introductions.mu:68 */
 function onDescribed(x: ReplicatorWork, { description: now }: Described): void {
   const { self, state } = x
-  state.description = x.wrote(81, now)
-  if (x.asked(82, state.established)) {
+  state.description = x.wrote(105, now)
+  if (x.asked(106, state.established)) {
     recordHome(x)
   }
   if (x.asked(
-    83,
+    107,
     has(state.namings, self) &&
-      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:68:28').file, ownFile(x, now)),
+      !same(valueAt(state.namings, self, 'spec/cluster/replication/introductions.mu:71:28').file, ownFile(x, now)),
   )) {
     introduce(x)
   }
 }
 
-/** spec/cluster/replication/introductions.mu:70 */
+/** spec/cluster/replication/introductions.mu:73 */
 function onRosterIs(x: ReplicatorWork, { roster }: RosterIs): void {
   const { state } = x
-  if (!x.asked(84, state.description !== null)) return x.refuse(84) // names are taken as given
-  state.witnessed = x.wrote(85, keepKeys(state.witnessed, roster.active))
+  if (!x.asked(108, state.description !== null)) return x.refuse(108) // names are taken as given
+  state.witnessed = x.wrote(109, keepKeys(state.witnessed, roster.active))
   // the cluster is starting, or its home is recorded
-  if (!x.asked(86, roster.quorate && roster.started && !state.established)) return x.refuse(86)
-  state.established = x.wrote(87, true)
+  if (!x.asked(110, roster.quorate && roster.started && !state.established)) return x.refuse(110)
+  state.established = x.wrote(111, true)
   recordHome(x)
 }
 
-/** spec/cluster/replication/introductions.mu:163 */
+/** spec/cluster/replication/introductions.mu:166 */
 function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   const { state } = x
   // the ring has a CIB, or cannot change it
-  if (!x.asked(88, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(88)
+  if (!x.asked(112, state.wantsCib && state.hasQuorum && identifies(x))) return x.refuse(112)
   const supplied = Configuration$({
     cluster,
     lineage: List.of<Revision>(next(x)),
@@ -845,23 +926,34 @@ function onSupplyCib(x: ReplicatorWork, { cluster }: SupplyCib): void {
   }))
 }
 
-/** spec/cluster/replication.mu:179 */
+/**
+ * An earlier release may have changed the CIB since the state was stored.
+ * (spec/cluster/replication/commits.mu:47)
+ */
+function onCommitStateLoaded(x: ReplicatorWork, { commit }: CommitStateLoaded): void {
+  const { state } = x
+  if (x.asked(113, size(state.loaded) !== 0 && same(commit.revision, revision(x)))) {
+    state.commitState = x.wrote(114, commit)
+  }
+}
+
+/** spec/cluster/replication.mu:190 */
 function onCibLoaded(x: ReplicatorWork, { stored }: CibLoaded): void {
   const { state } = x
-  if (!x.asked(89, stored !== null)) return x.refuse(89) // no CIB is stored, so the initial one applies
+  if (!x.asked(115, stored !== null)) return x.refuse(115) // no CIB is stored, so the initial one applies
   if (stored !== null) {
-    state.loaded = x.wrote(90, List.of<Configuration>(stored.current))
-    state.discarded = x.wrote(91, stored.discarded)
+    state.loaded = x.wrote(116, List.of<Configuration>(stored.current))
+    state.discarded = x.wrote(117, stored.discarded)
     x.emit(Loaded$({ kind: 'Loaded', cluster: effective(stored.current) }))
   } else {}
 }
 
-/** spec/cluster/replication.mu:185 */
+/** spec/cluster/replication.mu:196 */
 function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   const { state } = x
-  if (!x.asked(92, size(state.loaded) === 0)) return x.refuse(92) // a stored CIB was loaded
+  if (!x.asked(118, size(state.loaded) === 0)) return x.refuse(118) // a stored CIB was loaded
   state.loaded = x.wrote(
-    93,
+    119,
     List.of<Configuration>(
       Configuration$({
         cluster,
@@ -875,28 +967,29 @@ function onFirstCib(x: ReplicatorWork, { cluster }: FirstCib): void {
   )
 }
 
-/** spec/cluster/replication.mu:207 */
+/** spec/cluster/replication.mu:219 */
 function onTransitional(x: ReplicatorWork): void {
-  x.become(94, 'Syncing')
+  x.become(120, 'Syncing')
 }
 
-/** spec/cluster/replication.mu:208 */
+/** spec/cluster/replication.mu:220 */
 function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   const { state } = x
-  x.become(95, 'Syncing')
-  state.synced = x.wrote(96, ring)
-  state.replicas = x.wrote(97, members)
-  state.offers = x.wrote(98, emptyMap<NodeId, Offer>())
-  state.digests = x.wrote(99, emptyMap<NodeId, string>())
-  state.conflicts = x.wrote(100, emptyMap<NodeId, List<Revision>>())
-  state.fullDisks = x.wrote(101, emptySet<NodeId>())
+  x.become(121, 'Syncing')
+  state.synced = x.wrote(122, ring)
+  state.replicas = x.wrote(123, members)
+  state.offers = x.wrote(124, emptyMap<NodeId, Offer>())
+  state.digests = x.wrote(125, emptyMap<NodeId, string>())
+  state.conflicts = x.wrote(126, emptyMap<NodeId, List<Revision>>())
+  state.fullDisks = x.wrote(127, emptySet<NodeId>())
   forgetIntroductions(x)
+  forgetCommitRound(x)
   for (const [id, p] of pairs(state.pending)) {
-    if (x.asked(102, isPerishable(p.order))) {
+    if (x.asked(128, isPerishable(p.order))) {
       answer(x, id, false)
     } else {
       state.pending = x.wrote(
-        103,
+        129,
         put(
           state.pending,
           id,
@@ -907,20 +1000,21 @@ function onRegular(x: ReplicatorWork, { ring, members }: Regular): void {
   }
 }
 
-/** spec/cluster/replication.mu:225 */
+/** spec/cluster/replication.mu:238 */
 function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   const { config, state } = x
-  if (!x.asked(104, same(ring, state.synced))) return x.refuse(104) // the input is from an earlier ring
-  if (x.asked(105, state.diskFull)) {
+  if (!x.asked(130, same(ring, state.synced))) return x.refuse(130) // the input is from an earlier ring
+  if (x.asked(131, state.diskFull)) {
     reportDisk(x)
   }
-  if (x.asked(106, config.comparesDigests)) {
+  if (x.asked(132, config.comparesDigests)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: HasDigest$({ kind: 'HasDigest', ring, digest: digestOf(configuration(x).cluster.source) }),
     }))
   }
   introduce(x)
+  offerCommitState(x)
   x.emit(Announce$({
     kind: 'Announce',
     word: Offers$({
@@ -933,112 +1027,130 @@ function onSyncDone(x: ReplicatorWork, { ring }: SyncDone): void {
   }))
 }
 
-/** spec/cluster/replication.mu:235 */
+/** spec/cluster/replication.mu:249 */
 function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): void {
   const { self, state } = x
   matched: {
     if (msg.kind === 'HasDigest') {
       const { ring, digest } = msg
-      if (x.asked(107, same(ring, state.synced))) {
-        state.digests = x.wrote(108, put(state.digests, from2, digest))
+      if (x.asked(133, same(ring, state.synced))) {
+        state.digests = x.wrote(134, put(state.digests, from2, digest))
         break matched
       }
     }
     if (msg.kind === 'Offers') {
       const { ring: ring2, revision: theirs, served: running, protocol: version } = msg
-      if (x.asked(109, same(ring2, state.synced))) {
+      if (x.asked(135, same(ring2, state.synced))) {
         state.offers = x.wrote(
-          110,
+          136,
           put(state.offers, from2, Offer$({ revision: theirs, served: running, protocol: version })),
         )
         // some members have not offered their revision yet
-        if (!x.asked(111, subset(state.replicas, keysOf(state.offers)))) return x.refuse(111)
-        state.protocol = x.wrote(112, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '241:21'))
+        if (!x.asked(137, subset(state.replicas, keysOf(state.offers)))) return x.refuse(137)
+        state.protocol = x.wrote(138, min(new List<number>(state.offers.values.map(offer => offer.protocol)), '255:21'))
         // a member's release is too old, as `cluster/versions` reports
-        if (!x.asked(113, state.protocol >= oldestProtocol)) return x.refuse(113)
+        if (!x.asked(139, state.protocol >= oldestProtocol)) return x.refuse(139)
         x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: state.protocol }))
         const admitted = admitMembers(x)
-        if (x.asked(114, admitted && allHaveIt(x))) {
+        if (x.asked(140, admitted && allHaveIt(x))) {
           adopt(x, configuration(x), false)
-        } else if (x.asked(115, admitted && self === newest(x))) {
+        } else if (x.asked(141, admitted && self === newest(x))) {
           x.emit(Announce$({
             kind: 'Announce',
             word: Hands$({ kind: 'Hands', ring: ring2, configuration: configuration(x) }),
           }))
         }
-        state.offers = x.wrote(116, emptyMap<NodeId, Offer>())
+        state.offers = x.wrote(142, emptyMap<NodeId, Offer>())
         break matched
       }
     }
     if (msg.kind === 'Introduction') {
       const { ring: ring3, naming, folder, revision: theirs2 } = msg
-      if (x.asked(117, same(ring3, state.synced) && has(naming.file.names, from2))) {
+      if (x.asked(143, same(ring3, state.synced) && has(naming.file.names, from2))) {
         noteIntroduction(x, from2, naming, folder, theirs2)
         break matched
       }
     }
     if (msg.kind === 'Hands') {
       const { ring: ring4, configuration: given2 } = msg
-      if (x.asked(118, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
+      if (x.asked(144, same(ring4, state.synced) && !state.wantsCib && state.protocol >= oldestProtocol)) {
         adopt(x, given2, isForeignTo(x, from2))
         break matched
       }
     }
     if (msg.kind === 'CibSupplied') {
       const { ring: ring5, configuration: given3 } = msg
-      if (x.asked(119, same(ring5, state.synced) && state.wantsCib)) {
-        state.wantsCib = x.wrote(120, false)
+      if (x.asked(145, same(ring5, state.synced) && state.wantsCib)) {
+        state.wantsCib = x.wrote(146, false)
         const complete = correct(x, given3, listedRingNodes(x))
         adopt(x, complete, isForeignTo(x, from2))
         break matched
       }
     }
+    if (msg.kind === 'CommitOffer') {
+      const { ring: ring6, commit: theirs3 } = msg
+      if (x.asked(147, same(ring6, state.synced))) {
+        state.commitOffers = x.wrote(148, put(state.commitOffers, from2, theirs3))
+        break matched
+      }
+    }
+    if (msg.kind === 'RevisionStored') {
+      const { ring: ring7, revision: theirs4 } = msg
+      if (x.asked(149, same(ring7, state.synced) && state.phase === 'Accepting')) {
+        countStored(x, from2, theirs4)
+        break matched
+      }
+    }
     if (msg.kind === 'KeepsAside') {
       const { revisions } = msg
-      state.conflicts = x.wrote(121, put(state.conflicts, from2, revisions))
+      state.conflicts = x.wrote(150, put(state.conflicts, from2, revisions))
       break matched
     }
     if (msg.kind === 'Asked') {
       const { id, order, base } = msg
-      if (x.asked(122, state.phase === 'Accepting')) {
+      if (x.asked(151, state.phase === 'Accepting')) {
         apply(x, id, order, base, from2)
         break matched
       }
     }
     if (msg.kind === 'Applied') {
       const { asker, id: id2 } = msg
-      if (x.asked(123, asker === self && has(keysOf(state.pending), id2))) {
+      if (x.asked(152, asker === self && has(keysOf(state.pending), id2))) {
         confirm(x, id2, from2)
         break matched
       }
     }
     if (msg.kind === 'NotStored') {
-      const { ring: ring6, asker: asker2, id: id3 } = msg
-      if (x.asked(124, isOwnRequest(x, ring6, asker2, id3))) {
+      const { ring: ring8, asker: asker2, id: id3 } = msg
+      if (x.asked(153, isOwnRequest(x, ring8, asker2, id3))) {
         failForSpace(x, id3, from2, false)
         break matched
       }
     }
     if (msg.kind === 'DiskReport') {
-      const { ring: ring7, full } = msg
-      if (x.asked(125, same(ring7, state.synced))) {
+      const { ring: ring9, full } = msg
+      if (x.asked(154, same(ring9, state.synced))) {
         state.fullDisks = x.wrote(
-          126,
+          155,
           full ? union(state.fullDisks, setOf<NodeId>([from2])) : without(state.fullDisks, setOf<NodeId>([from2])),
         )
         break matched
       }
     }
     if (msg.kind === 'SpaceWanted') {
-      const { ring: ring8, id: id4, bytes } = msg
-      if (x.asked(127, same(ring8, state.synced))) {
-        x.emit(CheckSpace$({ kind: 'CheckSpace', request: RequestKey$({ ring: ring8, asker: from2, id: id4 }), bytes }))
+      const { ring: ring10, id: id4, bytes } = msg
+      if (x.asked(156, same(ring10, state.synced))) {
+        x.emit(CheckSpace$({
+          kind: 'CheckSpace',
+          request: RequestKey$({ ring: ring10, asker: from2, id: id4 }),
+          bytes,
+        }))
         break matched
       }
     }
     if (msg.kind === 'SpaceReport') {
-      const { ring: ring9, asker: asker3, id: id5, enough } = msg
-      if (x.asked(128, isOwnRequest(x, ring9, asker3, id5))) {
+      const { ring: ring11, asker: asker3, id: id5, enough } = msg
+      if (x.asked(157, isOwnRequest(x, ring11, asker3, id5))) {
         countSpace(x, id5, from2, enough)
         break matched
       }
@@ -1052,39 +1164,43 @@ function onAnnounced(x: ReplicatorWork, { word: msg, from: from2 }: Announced): 
 
 /**
  * Sends the pending requests on the new ring, and starts to accept requests.
- * (spec/cluster/replication.mu:327)
+ * (spec/cluster/replication.mu:301)
  */
 function onServing(x: ReplicatorWork, { quorate }: Serving): void {
   const { state } = x
-  if (x.asked(129, state.phase === 'Syncing')) {
+  if (x.asked(158, state.phase === 'Syncing')) {
     for (const id of keysOf(state.pending).items) {
       submit(x, id)
     }
   }
-  x.become(130, 'Accepting')
-  state.writable = x.wrote(131, quorate)
-  if (!x.asked(132, quorate)) return x.refuse(132) // nothing changes without quorum
-  state.served = x.wrote(133, true)
-  if (x.asked(134, revision(x).ring.seq === 0)) {
-    store(x, alter(configuration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }))
+  x.become(159, 'Accepting')
+  state.writable = x.wrote(160, quorate)
+  if (!x.asked(161, quorate)) return x.refuse(161) // nothing changes without quorum
+  state.served = x.wrote(162, true)
+  if (x.asked(163, revision(x).ring.seq === 0)) {
+    store(
+      x,
+      alter(foundingConfiguration(x), { lineage: List.of<Revision>(Revision$({ ring: state.synced, epoch: 0 })) }),
+    )
   }
   storeCorrection(x)
+  reportRevision(x)
   x.emit(InForce$({ kind: 'InForce', ring: state.synced, revision: revision(x) }))
 }
 
-/** spec/cluster/replication.mu:345 */
+/** spec/cluster/replication.mu:320 */
 function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
   const { state } = x
-  if (!x.asked(135, !has(keysOf(state.pending), id))) return x.refuse(135) // the request is already pending
-  if (x.asked(136, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
+  if (!x.asked(164, !has(keysOf(state.pending), id))) return x.refuse(164) // the request is already pending
+  if (x.asked(165, state.wantsCib && same(order, Retire$({ kind: 'Retire' })))) {
     x.emit(Drain$({ kind: 'Drain' }))
   }
-  if (x.asked(137, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
+  if (x.asked(166, order.kind === 'Revise' && state.pending.values.some(p => p.order.kind === 'Revise'))) {
     x.emit(Answer$({ kind: 'Answer', id, done: false }))
     return
   }
   state.pending = x.wrote(
-    138,
+    167,
     put(
       state.pending,
       id,
@@ -1099,20 +1215,20 @@ function onAsk(x: ReplicatorWork, { id, order }: Ask): void {
       }),
     ),
   )
-  if (x.asked(139, state.phase === 'Accepting')) {
+  if (x.asked(168, state.phase === 'Accepting')) {
     submit(x, id)
-  } else if (x.asked(140, isPerishable(order))) {
+  } else if (x.asked(169, isPerishable(order))) {
     answer(x, id, false)
   }
 }
 
-/** spec/cluster/replication.mu:359 */
+/** spec/cluster/replication.mu:334 */
 function onWithdraw(x: ReplicatorWork, { id }: Withdraw): void {
   const { state } = x
-  state.pending = x.wrote(141, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(170, dropKeys(state.pending, setOf<number>([id])))
 }
 
-/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:485) */
+/** Adds and removes nodes, as `cluster/nodelist` has decided. (spec/cluster/replication.mu:460) */
 function onAmend(x: ReplicatorWork, { added, removed }: Amend): void {
   const before2 = configuration(x)
   const cluster = withMapping(before2.cluster, withNodesChanged(mappingOf(before2.cluster), added, removed))
@@ -1200,12 +1316,12 @@ function countSpace(x: ReplicatorWork, id: number, member: NodeId, enough: boole
  * Confirms an applied request to its sender. A change of the configuration must be on disk first.
  * (spec/cluster/replication/storage.mu:81)
  */
-function reportApplied(x: ReplicatorWork, id: number, order: Order, asker: NodeId): void {
-  const { config, state } = x
-  if (x.asked(6, config.checksStorage && changesConfiguration(order))) {
-    x.emit(CheckStored$({ kind: 'CheckStored', request: RequestKey$({ ring: state.synced, asker, id }) }))
+function reportApplied(x: ReplicatorWork, request: RequestKey, isChange: boolean): void {
+  const { config } = x
+  if (x.asked(6, config.checksStorage && isChange)) {
+    x.emit(CheckStored$({ kind: 'CheckStored', request }))
   } else {
-    x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker, id }) }))
+    x.emit(Announce$({ kind: 'Announce', word: Applied$({ kind: 'Applied', asker: request.asker, id: request.id }) }))
   }
 }
 
@@ -1215,7 +1331,7 @@ function failForSpace(x: ReplicatorWork, id: number, node: NodeId, refused: bool
   answer(x, id, false)
 }
 
-/** spec/cluster/replication/introductions.mu:77 */
+/** spec/cluster/replication/introductions.mu:80 */
 function recordHome(x: ReplicatorWork): void {
   const { state } = x
   if (!x.asked(7, state.description !== null)) return // the value is unchanged
@@ -1227,7 +1343,7 @@ function recordHome(x: ReplicatorWork): void {
   } else {}
 }
 
-/** spec/cluster/replication/introductions.mu:103 */
+/** spec/cluster/replication/introductions.mu:106 */
 function forgetIntroductions(x: ReplicatorWork): void {
   const { state } = x
   state.namings = x.wrote(10, emptyMap<NodeId, Naming>())
@@ -1238,7 +1354,7 @@ function forgetIntroductions(x: ReplicatorWork): void {
   state.wantsCib = x.wrote(15, false)
 }
 
-/** spec/cluster/replication/introductions.mu:111 */
+/** spec/cluster/replication/introductions.mu:114 */
 function introduce(x: ReplicatorWork): void {
   const { state } = x
   if (!x.asked(16, state.description !== null)) return // names are taken as given
@@ -1260,7 +1376,7 @@ function introduce(x: ReplicatorWork): void {
 
 /**
  * A later introduction on the same ring follows a reload. One that arrives during the exchange of status counts from the next change.
- * (spec/cluster/replication/introductions.mu:119)
+ * (spec/cluster/replication/introductions.mu:122)
  */
 function noteIntroduction(
   x: ReplicatorWork,
@@ -1285,7 +1401,7 @@ function noteIntroduction(
 
 /**
  * Applies the rules to the complete round. Returns whether the members can go on to choose a configuration.
- * (spec/cluster/replication/introductions.mu:131)
+ * (spec/cluster/replication/introductions.mu:134)
  */
 function admitMembers(x: ReplicatorWork): boolean {
   const { self, state } = x
@@ -1314,7 +1430,7 @@ function admitMembers(x: ReplicatorWork): boolean {
           m => size(new List<NodeId>(pairs(m.file.names).filter(([n, one2]) => !one2.satellite).map(([n, one2]) => n)))
         ),
       ),
-      'spec/cluster/replication/introductions.mu:143:20',
+      'spec/cluster/replication/introductions.mu:146:20',
     )
     state.outsiders = x.wrote(
       29,
@@ -1332,7 +1448,7 @@ function admitMembers(x: ReplicatorWork): boolean {
       mapValues(
         state.offers,
         (offer2, n3) => alter(offer2, {
-          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:145:45'),
+          revision: valueAt(state.revisions, n3, 'spec/cluster/replication/introductions.mu:148:45'),
         }),
       ),
     )
@@ -1346,7 +1462,7 @@ function admitMembers(x: ReplicatorWork): boolean {
 
 /**
  * Preserves this node's configuration for the operator, and has the other machines forget what they stored with it.
- * (spec/cluster/replication/introductions.mu:157)
+ * (spec/cluster/replication/introductions.mu:160)
  */
 function setAside(x: ReplicatorWork): void {
   const { state } = x
@@ -1355,7 +1471,7 @@ function setAside(x: ReplicatorWork): void {
   recordHome(x)
 }
 
-/** spec/cluster/replication/introductions.mu:185 */
+/** spec/cluster/replication/introductions.mu:195 */
 function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   const { state } = x
   if (!x.asked(33, identifies(x))) return // the ring takes the CIB's names as given
@@ -1366,7 +1482,7 @@ function agreeOnNames(x: ReplicatorWork, cluster: Cluster): void {
   state.joining = x.wrote(35, state.namings.values.some(m2 => m2.file.dynamic) ? emptySet<NodeId>() : state.replicas)
 }
 
-/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:199) */
+/** Corrects a configuration, and reports what was wrong. (spec/cluster/replication/introductions.mu:209) */
 function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   agreeOnNames(x, given2.cluster)
   const now = corrected(x, given2, kept)
@@ -1388,7 +1504,7 @@ function correct(x: ReplicatorWork, given2: Configuration, kept: SortedSet<NodeI
 
 /**
  * Stores a new CIB as the next revision. It cannot remove a node that may run resources.
- * (spec/cluster/replication/introductions.mu:214)
+ * (spec/cluster/replication/introductions.mu:224)
  */
 function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
   const { state } = x
@@ -1398,7 +1514,7 @@ function reviseCorrected(x: ReplicatorWork, given2: Configuration): void {
 
 /**
  * Stores the correction that the controller has used since the ring began.
- * (spec/cluster/replication/introductions.mu:220)
+ * (spec/cluster/replication/introductions.mu:230)
  */
 function storeCorrection(x: ReplicatorWork): void {
   const now = corrected(x, configuration(x), emptySet<NodeId>())
@@ -1407,64 +1523,187 @@ function storeCorrection(x: ReplicatorWork): void {
   store(x, alter(now, { lineage: extended(now.lineage, next(x)) }))
 }
 
-/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:200) */
-function store(x: ReplicatorWork, now: Configuration): void {
+/** spec/cluster/replication/commits.mu:51 */
+function storeCommitState(x: ReplicatorWork, now: CommitState | null): void {
   const { state } = x
-  state.loaded = x.wrote(38, List.of<Configuration>(now))
-  x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
+  if (!x.asked(38, !same(now, state.commitState))) return // the value is unchanged
+  state.commitState = x.wrote(39, now)
+  x.emit(SaveCommitState$({ kind: 'SaveCommitState', commit: now }))
+}
+
+/** spec/cluster/replication/commits.mu:59 */
+function forgetCommitRound(x: ReplicatorWork): void {
+  const { state } = x
+  state.commitOffers = x.wrote(40, emptyMap<NodeId, CommitState>())
+  state.committing = x.wrote(41, false)
+  state.reportedRevision = x.wrote(42, null)
+  state.storedRevisions = x.wrote(43, emptyMap<NodeId, Revision>())
+  state.uncommitted = x.wrote(44, List.of<Uncommitted>())
+}
+
+/** Earlier releases cannot decode this message, and drop it. (spec/cluster/replication/commits.mu:67) */
+function offerCommitState(x: ReplicatorWork): void {
+  const { config, state } = x
+  if (x.asked(45, config.tracksCommits)) {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: CommitOffer$({ kind: 'CommitOffer', ring: state.synced, commit: ownCommitState(x) }),
+    }))
+  }
+}
+
+/**
+ * Merges the members' knowledge of the configuration that the ring has chosen.
+ * (spec/cluster/replication/commits.mu:91)
+ */
+function adoptCommitState(x: ReplicatorWork): void {
+  const { state } = x
+  state.committing = x.wrote(46, allTrackCommits(x))
+  const states = valuesOf(dropKeys(state.commitOffers, state.outsiders))
+  const holders = new List<CommitState>(states.items.filter(one => same(one.revision, revision(x))))
+  if (x.asked(47, !state.committing)) {
+    storeCommitState(x, null)
+  } else if (x.asked(48, size(holders) === 0)) {
+    storeCommitState(x, presumedCommitted(revision(x)))
+  } else {
+    let merged: CommitState = alter(itemAt(holders, 0, 'spec/cluster/replication/commits.mu:100:20'), {
+      usedOn: maxOf(holders.items, one2 => one2.usedOn, [], 'spec/cluster/replication/commits.mu:100:46'),
+    })
+    for (const one3 of states.items) {
+      if (x.asked(49, older(merged.committed, one3.committed))) {
+        merged = alter(merged, { committed: one3.committed })
+      }
+    }
+    storeCommitState(x, merged)
+  }
+  recordUse(x)
+}
+
+/**
+ * This precedes the node's report of its quorum, so all members have stored it before the ring acts.
+ * (spec/cluster/replication/commits.mu:109)
+ */
+function recordUse(x: ReplicatorWork): void {
+  const { state } = x
+  if (x.asked(50, state.committing && state.hasQuorum)) {
+    storeCommitState(x, alter(ownCommitState(x), { usedOn: state.synced.seq }))
+  }
+}
+
+/** spec/cluster/replication/commits.mu:119 */
+function reportRevision(x: ReplicatorWork): void {
+  const { self, state } = x
+  // the revision is committed or reported
+  if (!x.asked(51, awaitsCommit(x) && !same(state.reportedRevision, revision(x)))) return
+  storeCommitState(x, alter(ownCommitState(x), { revision: revision(x) }))
+  state.reportedRevision = x.wrote(52, revision(x))
+  if (x.asked(53, same(state.replicas, setOf<NodeId>([self])))) {
+    countStored(x, self, revision(x))
+  } else {
+    x.emit(Announce$({
+      kind: 'Announce',
+      word: RevisionStored$({ kind: 'RevisionStored', ring: state.synced, revision: revision(x) }),
+    }))
+  }
+}
+
+/** spec/cluster/replication/commits.mu:130 */
+function reportWhenCommitted(x: ReplicatorWork, request: RequestKey, order: Order): void {
+  const { state } = x
+  if (x.asked(54, changesConfiguration(order) && awaitsCommit(x))) {
+    state.uncommitted = x.wrote(55, append(state.uncommitted, Uncommitted$({ request, revision: revision(x) })))
+  } else {
+    reportApplied(x, request, changesConfiguration(order))
+  }
+}
+
+/** spec/cluster/replication/commits.mu:138 */
+function countStored(x: ReplicatorWork, member: NodeId, theirs: Revision): void {
+  const { state } = x
+  state.storedRevisions = x.wrote(56, put(state.storedRevisions, member, theirs))
+  // some members have yet to store it
+  if (!x.asked(
+    57,
+    subset(state.replicas, keysOf(state.storedRevisions)) &&
+      !state.storedRevisions.values.some(other => older(other, theirs)),
+  )) return
+  storeCommitState(x, alter(ownCommitState(x), { committed: theirs }))
+  for (const one of state.uncommitted.items) {
+    if (x.asked(58, !older(theirs, one.revision))) {
+      reportApplied(x, one.request, true)
+    }
+  }
+  state.uncommitted = x.wrote(
+    59,
+    new List<Uncommitted>(state.uncommitted.items.filter(one2 => older(theirs, one2.revision))),
+  )
 }
 
 /**
  * Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
  * was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
- * (spec/cluster/replication.mu:304)
+ * (spec/cluster/replication/adoption.mu:30)
  */
 function adopt(x: ReplicatorWork, given2: Configuration, foreign: boolean): void {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(39, foreign)) {
+  if (x.asked(60, foreign)) {
     setAside(x)
     store(x, given2)
-  } else if (x.asked(40, !same(given2, before2))) {
+  } else if (x.asked(61, !same(given2, before2))) {
     const untraced = same(before2.imported, revision(x)) && given2.imported !== null
-    const conflict = !untraced && !descends(given2.lineage, revision(x))
-    if (x.asked(41, conflict)) {
+    const conflict = !untraced && !descends(given2.lineage, revision(x)) && !onlyUndoesAbandoned(x, given2)
+    if (x.asked(62, conflict)) {
       preserve(x, before2)
     }
     x.emit(Superseded$({
       kind: 'Superseded',
       old: revision(x),
-      new: itemAt(given2.lineage, 0, '313:45'),
+      new: itemAt(given2.lineage, 0, 'spec/cluster/replication/adoption.mu:39:45'),
       preserved: includes(state.discarded, before2),
     }))
     store(x, given2)
   }
+  adoptCommitState(x)
   for (const one of state.discarded.items) {
     x.emit(Discarded$({ kind: 'Discarded', configuration: one }))
   }
-  if (x.asked(42, size(state.discarded) !== 0)) {
+  if (x.asked(63, size(state.discarded) !== 0)) {
     x.emit(Announce$({
       kind: 'Announce',
       word: KeepsAside$({
         kind: 'KeepsAside',
-        revisions: new List<Revision>(state.discarded.items.map(d => itemAt(d.lineage, 0, '318:53'))),
+        revisions: new List<Revision>(
+          state.discarded.items.map(d => itemAt(d.lineage, 0, 'spec/cluster/replication/adoption.mu:45:53')),
+        ),
       }),
     }))
   }
-  const now = correct(x, given2, emptySet<NodeId>())
+  state.founders = x.wrote(64, foundingNodes(x))
+  const now = correct(x, given2, state.founders)
   const changed = foreign
     ? setOf<string>(before2.cluster.cib.resources.items.map(r => r.name))
     : redefined(before2, given2)
   x.emit(Synchronized$({ kind: 'Synchronized', cluster: effective(now), changed }))
 }
 
-/** spec/cluster/replication.mu:324 */
+/** spec/cluster/replication/adoption.mu:52 */
 function preserve(x: ReplicatorWork, loser: Configuration): void {
   const { state } = x
-  state.discarded = x.wrote(43, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
+  state.discarded = x.wrote(65, take(concat(List.of<Configuration>(loser), state.discarded), mostDiscarded))
 }
 
-/** spec/cluster/replication.mu:356 */
+/** Makes a configuration current, and writes it to disk. (spec/cluster/replication.mu:211) */
+function store(x: ReplicatorWork, now: Configuration): void {
+  const { state } = x
+  state.loaded = x.wrote(66, List.of<Configuration>(now))
+  x.emit(SaveCib$({ kind: 'SaveCib', stored: Stored$({ current: now, discarded: state.discarded }) }))
+  if (x.asked(67, state.phase === 'Accepting')) {
+    reportRevision(x)
+  }
+}
+
+/** spec/cluster/replication.mu:331 */
 function multicastRequest(x: ReplicatorWork, id: number): void {
   const { state } = x
   x.emit(Announce$({
@@ -1472,15 +1711,15 @@ function multicastRequest(x: ReplicatorWork, id: number): void {
     word: Asked$({
       kind: 'Asked',
       id,
-      order: valueAt(state.pending, id, '357:52').order,
-      base: valueAt(state.pending, id, '357:77').base,
+      order: valueAt(state.pending, id, '332:52').order,
+      base: valueAt(state.pending, id, '332:77').base,
     }),
   }))
 }
 
 /**
  * Applies a delivered request on every member. The sender then waits for all members' confirmations.
- * (spec/cluster/replication.mu:362)
+ * (spec/cluster/replication.mu:337)
  */
 function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2: NodeId): void {
   const { self, state } = x
@@ -1490,21 +1729,21 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
   matched: {
     if (order.kind === 'Revise') {
       const { edit } = order
-      if (x.asked(44, allowed)) {
+      if (x.asked(68, allowed)) {
         accepted = applyEdit(x, edit, from2)
         break matched
       }
     }
     if (order.kind === 'Configure') {
       const { cluster, changed } = order
-      if (x.asked(45, allowed)) {
+      if (x.asked(69, allowed)) {
         replace(x, cluster, changed, base)
         break matched
       }
     }
     if (order.kind === 'SetStandby') {
       const { node, on } = order
-      if (x.asked(46, allowed)) {
+      if (x.asked(70, allowed)) {
         revise(
           x,
           alter(configuration(x), { standby: merge(configuration(x).standby, mapOf<NodeId, boolean>([[node, on]])) }),
@@ -1514,80 +1753,80 @@ function apply(x: ReplicatorWork, id: number, order: Order, base: number, from2:
     }
     if (order.kind === 'SetTicket') {
       const { granted } = order
-      if (x.asked(47, !granted)) {
+      if (x.asked(71, !granted)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
         break matched
       }
     }
     {
-      if (x.asked(48, allowed)) {
+      if (x.asked(72, allowed)) {
         x.emit(Obey$({ kind: 'Obey', order, from: from2 }))
       }
       break matched
     }
   }
-  if (x.asked(49, allowed)) {
-    reportApplied(x, id, order, from2)
+  if (x.asked(73, allowed)) {
+    reportWhenCommitted(x, RequestKey$({ ring: state.synced, asker: from2, id }), order)
   }
   // the request is from another node, or was withdrawn
-  if (!x.asked(50, from2 === self && has(keysOf(state.pending), id))) return
+  if (!x.asked(74, from2 === self && has(keysOf(state.pending), id))) return
   state.pending = x.wrote(
-    51,
-    put(state.pending, id, alter(valueAt(state.pending, id, '378:5'), { waiting: state.replicas })),
+    75,
+    put(state.pending, id, alter(valueAt(state.pending, id, '353:5'), { waiting: state.replicas })),
   )
-  if (x.asked(52, !same(revision(x), before2))) {
+  if (x.asked(76, !same(revision(x), before2))) {
     state.pending = x.wrote(
-      53,
-      put(state.pending, id, alter(valueAt(state.pending, id, '379:31'), { revision: revision(x) })),
+      77,
+      put(state.pending, id, alter(valueAt(state.pending, id, '354:31'), { revision: revision(x) })),
     )
   }
-  if (x.asked(54, order.kind === 'Revise')) {
+  if (x.asked(78, order.kind === 'Revise')) {
     state.pending = x.wrote(
-      55,
-      put(state.pending, id, alter(valueAt(state.pending, id, '380:29'), { revision: revision(x) })),
+      79,
+      put(state.pending, id, alter(valueAt(state.pending, id, '355:29'), { revision: revision(x) })),
     )
   }
   state.pending = x.wrote(
-    56,
-    put(state.pending, id, alter(valueAt(state.pending, id, '381:5'), { refused: !accepted })),
+    80,
+    put(state.pending, id, alter(valueAt(state.pending, id, '356:5'), { refused: !accepted })),
   )
-  if (x.asked(57, !accepted && !valueAt(state.pending, id, '384:29').repeated)) {
+  if (x.asked(81, !accepted && !valueAt(state.pending, id, '359:29').repeated)) {
     answer(x, id, true)
     return
   }
-  if (x.asked(58, !allowed)) {
+  if (x.asked(82, !allowed)) {
     answer(x, id, false)
   }
 }
 
 /**
  * Applies an edit unless it has been applied already or its base is stale. Returns whether the configuration now includes it.
- * (spec/cluster/replication.mu:392)
+ * (spec/cluster/replication.mu:367)
  */
 function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
   const { state } = x
   const before2 = configuration(x)
-  if (x.asked(59, tookEffect(before2.edits, origin, edit))) {
+  if (x.asked(83, tookEffect(before2.edits, origin, edit))) {
     confirmEpoch(x)
     return true
   }
   const results = isCurrent(x, edit.base) ? edited(before2.cluster, edit) : List.of<Cluster>()
-  if (x.asked(60, size(results) === 0)) {
+  if (x.asked(84, size(results) === 0)) {
     confirmEpoch(x)
     return false
   }
-  if (x.asked(61, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
-    if (x.asked(62, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
+  if (x.asked(85, same(edit.content, Unchanged$({ kind: 'Unchanged' })))) {
+    if (x.asked(86, 2 * size(state.replicas) > size(ringNodesOf(before2.cluster)))) {
       confirmEpoch(x)
     }
     return true
   }
-  if (x.asked(63, edit.resolves)) {
+  if (x.asked(87, edit.resolves)) {
     forgetConflicts(x)
   }
   reviseCorrected(
     x,
-    alter(redefining(x, itemAt(results, 0, '412:9'), edit.changed), {
+    alter(redefining(x, itemAt(results, 0, '387:9'), edit.changed), {
       standby: emptyMap<NodeId, boolean>(),
       edits: withEditLogged(before2.edits, origin, edit, next(x).epoch),
     }),
@@ -1598,43 +1837,43 @@ function applyEdit(x: ReplicatorWork, edit: Edit, origin: NodeId): boolean {
 /**
  * Stores the current epoch again as a revision of this ring. An answer may rely only on such a revision, just as Raft commits only
  * entries of the current term. A revision of an earlier ring could still lose to an unacknowledged change that an absent node
- * stored on a ring between that one and this one. (spec/cluster/replication.mu:425)
+ * stored on a ring between that one and this one. (spec/cluster/replication.mu:400)
  */
 function confirmEpoch(x: ReplicatorWork): void {
   const { state } = x
   // the revision is from this ring, or is the initial CIB
-  if (!x.asked(64, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
+  if (!x.asked(88, !same(revision(x).ring, state.synced) && revision(x).epoch > 0)) return
   const confirmed = alter(revision(x), { ring: state.synced })
   x.emit(Revised$({ kind: 'Revised', revision: confirmed, parent: revision(x) }))
   store(x, alter(configuration(x), { lineage: extended(configuration(x).lineage, confirmed) }))
 }
 
-/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:433) */
+/** Counts a member's `Applied`, and answers the request after the last one. (spec/cluster/replication.mu:408) */
 function confirm(x: ReplicatorWork, id: number, member: NodeId): void {
   const { state } = x
   // the input is from an earlier ring
-  if (!x.asked(65, valueAt(state.pending, id, '434:10').waiting !== null)) return
-  const waiting = without(valueAt(state.pending, id, '435:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
-  state.pending = x.wrote(66, put(state.pending, id, alter(valueAt(state.pending, id, '436:5'), { waiting })))
-  if (x.asked(67, size(waiting) === 0)) {
+  if (!x.asked(89, valueAt(state.pending, id, '409:10').waiting !== null)) return
+  const waiting = without(valueAt(state.pending, id, '410:20').waiting ?? emptySet<NodeId>(), setOf<NodeId>([member]))
+  state.pending = x.wrote(90, put(state.pending, id, alter(valueAt(state.pending, id, '411:5'), { waiting })))
+  if (x.asked(91, size(waiting) === 0)) {
     answer(x, id, true)
   }
 }
 
 /**
  * Answers a request. `decided`: its outcome is final, whether it succeeded or was refused as stale.
- * (spec/cluster/replication.mu:441)
+ * (spec/cluster/replication.mu:416)
  */
 function answer(x: ReplicatorWork, id: number, decided: boolean): void {
   const { state } = x
-  const done2 = decided && !valueAt(state.pending, id, '442:32').refused
-  if (x.asked(68, decided && !done2)) {
+  const done2 = decided && !valueAt(state.pending, id, '417:32').refused
+  if (x.asked(92, decided && !done2)) {
     x.emit(Stale$({ kind: 'Stale', id }))
   }
-  const made = valueAt(state.pending, id, '444:11').revision
+  const made = valueAt(state.pending, id, '419:11').revision
   matched: {
     if (made !== null) {
-      if (x.asked(69, done2 && made.epoch > 0)) {
+      if (x.asked(93, done2 && made.epoch > 0)) {
         x.emit(Acknowledged$({ kind: 'Acknowledged', revision: made }))
         break matched
       }
@@ -1644,14 +1883,14 @@ function answer(x: ReplicatorWork, id: number, decided: boolean): void {
       break matched
     }
   }
-  state.pending = x.wrote(70, dropKeys(state.pending, setOf<number>([id])))
+  state.pending = x.wrote(94, dropKeys(state.pending, setOf<number>([id])))
   x.emit(Answer$({ kind: 'Answer', id, done: done2 }))
 }
 
 /**
  * Applies `Configure`. `changed` was computed against epoch `base`, so resources that other requests have redefined since then count
  * as changed too. A node's `SetStandby` setting is kept unless the old or the new CIB puts the node in standby.
- * (spec/cluster/replication.mu:456)
+ * (spec/cluster/replication.mu:431)
  */
 function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>, base: number): void {
   const before2 = configuration(x)
@@ -1672,16 +1911,16 @@ function replace(x: ReplicatorWork, cluster: Cluster, changed: SortedSet<string>
   )
 }
 
-/** spec/cluster/replication.mu:479 */
+/** spec/cluster/replication.mu:454 */
 function forgetConflicts(x: ReplicatorWork): void {
   const { state } = x
-  state.discarded = x.wrote(71, List.of<Configuration>())
-  state.conflicts = x.wrote(72, emptyMap<NodeId, List<Revision>>())
+  state.discarded = x.wrote(95, List.of<Configuration>())
+  state.conflicts = x.wrote(96, emptyMap<NodeId, List<Revision>>())
 }
 
 /**
  * Stores a configuration as the next revision, and passes it to the controller.
- * (spec/cluster/replication.mu:493)
+ * (spec/cluster/replication.mu:468)
  */
 function revise(x: ReplicatorWork, now: Configuration): void {
   const changed = redefined(configuration(x), now)
@@ -1699,14 +1938,14 @@ function needsSpaceCheck({ config, state }: ReplicatorReading, edit: Edit): bool
 
 /**
  * Omits the satellites that run no resources, of which there may be thousands.
- * (spec/cluster/replication/introductions.mu:84)
+ * (spec/cluster/replication/introductions.mu:87)
  */
 function ownFile(x: ReplicatorReading, own: Description): NodelistFile {
   const needed = satellitesOf(configuration(x).cluster)
   return alter(own.file, { names: keepPairs(own.file.names, (n, one) => !one.satellite || has(needed, n)) })
 }
 
-/** spec/cluster/replication/introductions.mu:88 */
+/** spec/cluster/replication/introductions.mu:91 */
 function ownFolder(x: ReplicatorReading, own: Description): Provenance {
   const { state } = x
   return Provenance$({
@@ -1722,7 +1961,7 @@ function ownFolder(x: ReplicatorReading, own: Description): Provenance {
 
 /**
  * A ring of an earlier protocol compares only the offers, so a folder that has moved offers nothing.
- * (spec/cluster/replication/introductions.mu:100)
+ * (spec/cluster/replication/introductions.mu:103)
  */
 function offeredRevision(x: ReplicatorReading): Revision {
   const { self, state } = x
@@ -1737,29 +1976,29 @@ function offeredRevision(x: ReplicatorReading): Revision {
   }
 }
 
-/** spec/cluster/replication/introductions.mu:116 */
+/** spec/cluster/replication/introductions.mu:119 */
 function identifies({ state }: ReplicatorReading): boolean {
   return state.protocol >= identityProtocol && subset(state.replicas, keysOf(state.namings))
 }
 
 /**
  * Whether this node's configuration is of another cluster than that of `sender`.
- * (spec/cluster/replication/introductions.mu:153)
+ * (spec/cluster/replication/introductions.mu:156)
  */
 function isForeignTo(x: ReplicatorReading, sender: NodeId): boolean {
   const { self, state } = x
   return identifies(x) &&
-    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:154:29')) &&
+    hasCib(valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:157:29')) &&
     (same(state.outsiders, state.replicas) ||
       !related(
-        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:154:86'),
-        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:154:101'),
+        valueAt(state.folders, self, 'spec/cluster/replication/introductions.mu:157:86'),
+        valueAt(state.folders, sender, 'spec/cluster/replication/introductions.mu:157:101'),
       ))
 }
 
 /**
  * A supplied CIB must have these even with a dynamic nodelist, because no member remembers which of them have joined.
- * (spec/cluster/replication/introductions.mu:177)
+ * (spec/cluster/replication/introductions.mu:180)
  */
 function listedRingNodes({ state }: ReplicatorReading): SortedSet<NodeId> {
   let listed: SortedSet<NodeId> = emptySet<NodeId>()
@@ -1770,8 +2009,26 @@ function listedRingNodes({ state }: ReplicatorReading): SortedSet<NodeId> {
 }
 
 /**
- * A configuration with the agreed names, and with the `kept` nodes.
+ * The nodes that a first CIB must have: a listed machine may still run resources of a cluster whose other nodes were installed again.
+ * (spec/cluster/replication/introductions.mu:189)
+ */
+function foundingNodes(x: ReplicatorReading): SortedSet<NodeId> {
+  const { state } = x
+  return state.protocol >= foundingProtocol && revision(x).ring.seq === 0 ? listedRingNodes(x) : emptySet<NodeId>()
+}
+
+/**
+ * They do not count as a change, so that this CIB still yields to the one that such a machine has stored (see `cluster/provenance`).
  * (spec/cluster/replication/introductions.mu:192)
+ */
+function foundingConfiguration(x: ReplicatorReading): Configuration {
+  const { state } = x
+  return size(state.founders) === 0 ? configuration(x) : corrected(x, configuration(x), state.founders)
+}
+
+/**
+ * A configuration with the agreed names, and with the `kept` nodes.
+ * (spec/cluster/replication/introductions.mu:202)
  */
 function corrected({ state }: ReplicatorReading, given2: Configuration, kept: SortedSet<NodeId>): Configuration {
   if (size(state.names) === 0) {
@@ -1785,38 +2042,71 @@ function corrected({ state }: ReplicatorReading, given2: Configuration, kept: So
   })
 }
 
-/** spec/cluster/replication.mu:176 */
-function configuration({ state }: ReplicatorReading): Configuration {
-  return itemAt(state.loaded, 0, '176:39')
+/** spec/cluster/replication/commits.mu:50 */
+function ownCommitState(x: ReplicatorReading): CommitState {
+  const { state } = x
+  return state.commitState ?? presumedCommitted(revision(x))
 }
 
-/** spec/cluster/replication.mu:177 */
-function revision({ state }: ReplicatorReading): Revision {
-  return itemAt(itemAt(state.loaded, 0, '177:29').lineage, 0, '177:29')
+/** spec/cluster/replication/commits.mu:72 */
+function allTrackCommits({ state }: ReplicatorReading): boolean {
+  return state.protocol >= commitProtocol && subset(state.replicas, keysOf(state.commitOffers))
 }
 
-/** spec/cluster/replication.mu:282 */
-function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
-  return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
+/** spec/cluster/replication/commits.mu:74 */
+function withAbandonedChanges(x: ReplicatorReading): SortedSet<NodeId> {
+  const { state } = x
+  if (!allTrackCommits(x)) {
+    return emptySet<NodeId>()
+  }
+  const states = dropKeys(state.commitOffers, state.outsiders)
+  return setOf<NodeId>(
+    pairs(states).filter(
+      ([n, one]) => states.values.every(other => older(other.committed, one.revision)) &&
+        upToDate(states).values.some(other2 => other2.usedOn > one.usedOn)
+    ).map(([n, one]) => n),
+  )
 }
 
-/** spec/cluster/replication.mu:284 */
+/**
+ * Whether the chosen configuration is this node's own without its abandoned changes, which is no conflict.
+ * (spec/cluster/replication/commits.mu:85)
+ */
+function onlyUndoesAbandoned(x: ReplicatorReading, chosen: Configuration): boolean {
+  const { self } = x
+  return has(withAbandonedChanges(x), self) &&
+    same(itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:87:11'), ownCommitState(x).committed) &&
+    descends(configuration(x).lineage, itemAt(chosen.lineage, 0, 'spec/cluster/replication/commits.mu:88:45'))
+}
+
+/** spec/cluster/replication/commits.mu:117 */
+function awaitsCommit(x: ReplicatorReading): boolean {
+  const { state } = x
+  return state.committing && !same(ownCommitState(x).committed, revision(x))
+}
+
+/** spec/cluster/replication/adoption.mu:9 */
 function allHaveIt({ self, state }: ReplicatorReading): boolean {
   return size(state.outsiders) === 0 &&
     pairs(state.offers).every(
-      ([n, offer]) => same(offer.revision, valueAt(state.offers, self, '286:56').revision) &&
+      ([n, offer]) => same(
+        offer.revision,
+        valueAt(state.offers, self, 'spec/cluster/replication/adoption.mu:11:56').revision,
+      ) &&
         get(state.digests, n) === get(state.digests, self)
     )
 }
 
 /**
  * The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
- * fenced. (spec/cluster/replication.mu:290)
+ * fenced. (spec/cluster/replication/adoption.mu:15)
  */
-function newest({ state }: ReplicatorReading): NodeId {
-  let best: NodeId = min(without(state.replicas, state.outsiders), '291:16')
-  for (const [n, offer] of pairs(dropKeys(state.offers, state.outsiders))) {
-    const other = valueAt(state.offers, best, '293:19')
+function newest(x: ReplicatorReading): NodeId {
+  const { state } = x
+  const excluded = union(state.outsiders, withAbandonedChanges(x))
+  let best: NodeId = min(without(state.replicas, excluded), 'spec/cluster/replication/adoption.mu:17:16')
+  for (const [n, offer] of pairs(dropKeys(state.offers, excluded))) {
+    const other = valueAt(state.offers, best, 'spec/cluster/replication/adoption.mu:19:19')
     if (older(other.revision, offer.revision) ||
       !older(offer.revision, other.revision) && offer.served && !other.served) {
       best = n
@@ -1825,23 +2115,38 @@ function newest({ state }: ReplicatorReading): NodeId {
   return best
 }
 
+/** spec/cluster/replication.mu:187 */
+function configuration({ state }: ReplicatorReading): Configuration {
+  return itemAt(state.loaded, 0, '187:39')
+}
+
+/** spec/cluster/replication.mu:188 */
+function revision({ state }: ReplicatorReading): Revision {
+  return itemAt(itemAt(state.loaded, 0, '188:29').lineage, 0, '188:29')
+}
+
+/** spec/cluster/replication.mu:298 */
+function isOwnRequest({ self, state }: ReplicatorReading, ring: Ring, asker: NodeId, id: number): boolean {
+  return same(ring, state.synced) && asker === self && has(keysOf(state.pending), id)
+}
+
 /**
  * Whether `base` is the current revision, possibly from before a later ring confirmed its epoch.
- * (spec/cluster/replication.mu:420)
+ * (spec/cluster/replication.mu:395)
  */
 function isCurrent(x: ReplicatorReading, base: Revision): boolean {
   return base.epoch === revision(x).epoch && includes(configuration(x).lineage, base)
 }
 
-/** spec/cluster/replication.mu:452 */
+/** spec/cluster/replication.mu:427 */
 function next(x: ReplicatorReading): Revision {
   const { state } = x
-  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '452:55') })
+  return Revision$({ ring: state.synced, epoch: int(revision(x).epoch + 1, '427:55') })
 }
 
 /**
  * The configuration with a new CIB, in which the `changed` resources are marked as redefined by the next revision.
- * (spec/cluster/replication.mu:472)
+ * (spec/cluster/replication.mu:447)
  */
 function redefining(x: ReplicatorReading, cluster: Cluster, changed: SortedSet<string>): Configuration {
   return alter(configuration(x), {
@@ -1857,11 +2162,13 @@ const settingsOfReplicator: Settings<ReplicatorConfig> = {
   fields: [
     { name: 'comparesDigests', shape: { kind: 'bool' }, optional: true },
     { name: 'checksStorage', shape: { kind: 'bool' }, optional: true },
+    { name: 'tracksCommits', shape: { kind: 'bool' }, optional: true },
     { name: 'protocol', shape: { kind: 'int' }, optional: true },
   ],
   defaults: {
     comparesDigests: () => false,
     checksStorage: () => false,
+    tracksCommits: () => false,
     protocol: () => protocolVersion,
   },
   requires: [],
@@ -1874,142 +2181,171 @@ const sitesOfReplicator: readonly Site[] = [
   /* 3 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 71, column: 5, text: 'pending[id].unchecked := pending[id].unchecked - { member }', field: 'pending' },
   /* 4 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 72, column: 8, text: 'not enough' },
   /* 5 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 75, column: 15, text: 'pending[id].unchecked == {}' },
-  /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 82, column: 8, text: 'config.checksStorage and changesConfiguration(order)' },
-  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 78, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
-  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 79, column: 5, text: 'home := Some(own.home)', field: 'home' },
-  /* 10 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 104, column: 5, text: 'namings := {}', field: 'namings' },
-  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 105, column: 5, text: 'folders := {}', field: 'folders' },
-  /* 12 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 106, column: 5, text: 'revisions := {}', field: 'revisions' },
-  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 107, column: 5, text: 'names := {}', field: 'names' },
-  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 108, column: 5, text: 'outsiders := {}', field: 'outsiders' },
-  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 109, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 16 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 112, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
-  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 120, column: 5, text: 'namings[member] := naming', field: 'namings' },
-  /* 18 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 121, column: 8, text: 'member not in folders' },
-  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 122, column: 7, text: 'folders[member] := folder', field: 'folders' },
-  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 123, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
-  /* 21 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 125, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
-  /* 22 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 127, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
-  /* 23 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 132, column: 8, text: 'not identifies()' },
-  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 133, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
-  /* 25 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 134, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
-  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 140, column: 10, text: 'self in rejected' },
-  /* 27 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 141, column: 10, text: 'rejected != {}' },
-  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 142, column: 7, text: 'witnessed := allWitnessed(namings)', field: 'witnessed' },
-  /* 29 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 144, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
-  /* 30 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 145, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
-  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 146, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
-  /* 32 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 8, text: 'wantsCib' },
-  /* 33 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 186, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
-  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 187, column: 5, text: 'names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))', field: 'names' },
-  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 188, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
-  /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 202, column: 8, text: 'now != given' },
-  /* 37 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 222, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
-  /* 38 */ { kind: 'assign', file, line: 201, column: 5, text: 'loaded := [now]', field: 'loaded' },
-  /* 39 */ { kind: 'if', file, line: 306, column: 8, text: 'foreign' },
-  /* 40 */ { kind: 'if', file, line: 309, column: 15, text: 'given != before' },
-  /* 41 */ { kind: 'if', file, line: 312, column: 10, text: 'conflict' },
-  /* 42 */ { kind: 'if', file, line: 317, column: 8, text: 'discarded != []' },
-  /* 43 */ { kind: 'assign', file, line: 324, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
-  /* 44 */ { kind: 'where', file, line: 367, column: 26, text: 'allowed' },
-  /* 45 */ { kind: 'where', file, line: 368, column: 41, text: 'allowed' },
-  /* 46 */ { kind: 'where', file, line: 369, column: 34, text: 'allowed' },
-  /* 47 */ { kind: 'where', file, line: 373, column: 38, text: 'not granted' },
-  /* 48 */ { kind: 'if', file, line: 374, column: 15, text: 'allowed' },
-  /* 49 */ { kind: 'if', file, line: 376, column: 8, text: 'allowed' },
-  /* 50 */ { kind: 'when', file, line: 377, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
-  /* 51 */ { kind: 'assign', file, line: 378, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
-  /* 52 */ { kind: 'if', file, line: 379, column: 8, text: 'revision() != before' },
-  /* 53 */ { kind: 'assign', file, line: 379, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 54 */ { kind: 'if', file, line: 380, column: 8, text: 'order is Revise(_)' },
-  /* 55 */ { kind: 'assign', file, line: 380, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
-  /* 56 */ { kind: 'assign', file, line: 381, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
-  /* 57 */ { kind: 'if', file, line: 384, column: 8, text: 'not accepted and not pending[id].repeated' },
-  /* 58 */ { kind: 'if', file, line: 388, column: 8, text: 'not allowed' },
-  /* 59 */ { kind: 'if', file, line: 394, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
-  /* 60 */ { kind: 'if', file, line: 399, column: 8, text: 'results == []' },
-  /* 61 */ { kind: 'if', file, line: 403, column: 8, text: 'edit.content == Unchanged' },
-  /* 62 */ { kind: 'if', file, line: 406, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
-  /* 63 */ { kind: 'if', file, line: 409, column: 8, text: 'edit.resolves' },
-  /* 64 */ { kind: 'when', file, line: 426, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
-  /* 65 */ { kind: 'when', file, line: 434, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
-  /* 66 */ { kind: 'assign', file, line: 436, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
-  /* 67 */ { kind: 'if', file, line: 437, column: 8, text: 'waiting == {}' },
-  /* 68 */ { kind: 'if', file, line: 443, column: 8, text: 'decided and not done' },
-  /* 69 */ { kind: 'where', file, line: 445, column: 24, text: 'done and made.epoch > 0' },
-  /* 70 */ { kind: 'assign', file, line: 448, column: 5, text: 'pending := pending - { id }', field: 'pending' },
-  /* 71 */ { kind: 'assign', file, line: 480, column: 5, text: 'discarded := []', field: 'discarded' },
-  /* 72 */ { kind: 'assign', file, line: 481, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 73 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
-  /* 74 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
-  /* 75 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
-  /* 76 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 89, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
-  /* 77 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 90, column: 8, text: 'stored' },
-  /* 78 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 61, column: 33, text: 'home := Some(stored)', field: 'home' },
-  /* 79 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 63, column: 8, text: 'description != None' },
-  /* 80 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 63, column: 30, text: 'hasQuorum := quorate', field: 'hasQuorum' },
-  /* 81 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 66, column: 5, text: 'description := Some(now)', field: 'description' },
-  /* 82 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 67, column: 8, text: 'established' },
-  /* 83 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 68, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
-  /* 84 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 71, column: 10, text: 'description != None', reason: 'names are taken as given' },
-  /* 85 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 72, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
-  /* 86 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 73, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
-  /* 87 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 74, column: 5, text: 'established := true', field: 'established' },
-  /* 88 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 164, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
-  /* 89 */ { kind: 'when', file, line: 180, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
-  /* 90 */ { kind: 'assign', file, line: 181, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
-  /* 91 */ { kind: 'assign', file, line: 182, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
-  /* 92 */ { kind: 'when', file, line: 186, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
-  /* 93 */ { kind: 'assign', file, line: 187, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
-  /* 94 */ { kind: 'assign', file, line: 207, column: 21, text: 'become Syncing', field: 'phase' },
-  /* 95 */ { kind: 'assign', file, line: 209, column: 5, text: 'become Syncing', field: 'phase' },
-  /* 96 */ { kind: 'assign', file, line: 210, column: 5, text: 'synced := ring', field: 'synced' },
-  /* 97 */ { kind: 'assign', file, line: 211, column: 5, text: 'replicas := members', field: 'replicas' },
-  /* 98 */ { kind: 'assign', file, line: 212, column: 5, text: 'offers := {}', field: 'offers' },
-  /* 99 */ { kind: 'assign', file, line: 213, column: 5, text: 'digests := {}', field: 'digests' },
-  /* 100 */ { kind: 'assign', file, line: 214, column: 5, text: 'conflicts := {}', field: 'conflicts' },
-  /* 101 */ { kind: 'assign', file, line: 215, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
-  /* 102 */ { kind: 'if', file, line: 218, column: 10, text: 'isPerishable(p.order)' },
-  /* 103 */ { kind: 'assign', file, line: 221, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
-  /* 104 */ { kind: 'when', file, line: 226, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
-  /* 105 */ { kind: 'if', file, line: 227, column: 8, text: 'diskFull' },
-  /* 106 */ { kind: 'if', file, line: 228, column: 8, text: 'config.comparesDigests' },
-  /* 107 */ { kind: 'where', file, line: 237, column: 37, text: 'ring == synced' },
-  /* 108 */ { kind: 'assign', file, line: 237, column: 55, text: 'digests[from] := digest', field: 'digests' },
-  /* 109 */ { kind: 'where', file, line: 238, column: 59, text: 'ring == synced' },
-  /* 110 */ { kind: 'assign', file, line: 239, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
-  /* 111 */ { kind: 'when', file, line: 240, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
-  /* 112 */ { kind: 'assign', file, line: 241, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
-  /* 113 */ { kind: 'when', file, line: 242, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
-  /* 114 */ { kind: 'if', file, line: 245, column: 12, text: 'admitted and allHaveIt()' },
-  /* 115 */ { kind: 'if', file, line: 247, column: 19, text: 'admitted and self == newest()' },
-  /* 116 */ { kind: 'assign', file, line: 250, column: 9, text: 'offers := {}', field: 'offers' },
-  /* 117 */ { kind: 'where', file, line: 252, column: 56, text: 'ring == synced and from in naming.file.names' },
-  /* 118 */ { kind: 'where', file, line: 258, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
-  /* 119 */ { kind: 'where', file, line: 262, column: 38, text: 'ring == synced and wantsCib' },
-  /* 120 */ { kind: 'assign', file, line: 263, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
-  /* 121 */ { kind: 'assign', file, line: 267, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
-  /* 122 */ { kind: 'where', file, line: 268, column: 47, text: 'phase == Accepting' },
-  /* 123 */ { kind: 'where', file, line: 269, column: 32, text: 'asker == self and id in keys(pending)' },
-  /* 124 */ { kind: 'where', file, line: 270, column: 40, text: 'isOwnRequest(ring, asker, id)' },
-  /* 125 */ { kind: 'where', file, line: 271, column: 36, text: 'ring == synced' },
-  /* 126 */ { kind: 'assign', file, line: 271, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
-  /* 127 */ { kind: 'where', file, line: 273, column: 42, text: 'ring == synced' },
-  /* 128 */ { kind: 'where', file, line: 277, column: 50, text: 'isOwnRequest(ring, asker, id)' },
-  /* 129 */ { kind: 'if', file, line: 328, column: 8, text: 'phase == Syncing' },
-  /* 130 */ { kind: 'assign', file, line: 331, column: 5, text: 'become Accepting', field: 'phase' },
-  /* 131 */ { kind: 'assign', file, line: 332, column: 5, text: 'writable := quorate', field: 'writable' },
-  /* 132 */ { kind: 'when', file, line: 333, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
-  /* 133 */ { kind: 'assign', file, line: 334, column: 5, text: 'served := true', field: 'served' },
-  /* 134 */ { kind: 'if', file, line: 336, column: 8, text: 'revision().ring.seq == 0' },
-  /* 135 */ { kind: 'when', file, line: 346, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
-  /* 136 */ { kind: 'if', file, line: 347, column: 8, text: 'wantsCib and order == RequestShutdown' },
-  /* 137 */ { kind: 'if', file, line: 348, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
-  /* 138 */ { kind: 'assign', file, line: 353, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
-  /* 139 */ { kind: 'if', file, line: 354, column: 8, text: 'phase == Accepting' },
-  /* 140 */ { kind: 'if', file, line: 354, column: 50, text: 'isPerishable(order)' },
-  /* 141 */ { kind: 'assign', file, line: 359, column: 21, text: 'pending := pending - { id }', field: 'pending' },
+  /* 6 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 82, column: 8, text: 'config.checksStorage and isChange' },
+  /* 7 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 10, text: 'description is Some(own) and home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 8 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 81, column: 39, text: 'home != Some(own.home)', reason: 'the value is unchanged' },
+  /* 9 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 82, column: 5, text: 'home := Some(own.home)', field: 'home' },
+  /* 10 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 107, column: 5, text: 'namings := {}', field: 'namings' },
+  /* 11 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 108, column: 5, text: 'folders := {}', field: 'folders' },
+  /* 12 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 109, column: 5, text: 'revisions := {}', field: 'revisions' },
+  /* 13 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 110, column: 5, text: 'names := {}', field: 'names' },
+  /* 14 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 111, column: 5, text: 'outsiders := {}', field: 'outsiders' },
+  /* 15 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 112, column: 5, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 16 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 115, column: 10, text: 'description is Some(own)', reason: 'names are taken as given' },
+  /* 17 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 123, column: 5, text: 'namings[member] := naming', field: 'namings' },
+  /* 18 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 124, column: 8, text: 'member not in folders' },
+  /* 19 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 125, column: 7, text: 'folders[member] := folder', field: 'folders' },
+  /* 20 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 126, column: 7, text: 'revisions[member] := theirs', field: 'revisions' },
+  /* 21 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 128, column: 10, text: 'phase == Accepting and writable and identifies()', reason: 'the CIB cannot change now' },
+  /* 22 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 130, column: 8, text: 'corrected(configuration(), {}) != configuration()' },
+  /* 23 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 135, column: 8, text: 'not identifies()' },
+  /* 24 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 136, column: 7, text: 'witnessed := witnessed - replicas', field: 'witnessed' },
+  /* 25 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 137, column: 7, text: 'wantsCib := (exists _, one in folders: one.holding == LostCib or hasMoved(one)) and forall _, offer in offers: offer.revision.ring.seq == 0', field: 'wantsCib' },
+  /* 26 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 143, column: 10, text: 'self in rejected' },
+  /* 27 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 144, column: 10, text: 'rejected != {}' },
+  /* 28 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 145, column: 7, text: 'witnessed := allWitnessed(namings)', field: 'witnessed' },
+  /* 29 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 147, column: 7, text: 'outsiders := replicas - rightful(folders, { n for n, m in namings where m.established }, listed)', field: 'outsiders' },
+  /* 30 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 148, column: 7, text: 'offers := { n: offer with { revision: revisions[n] } for n, offer in offers }', field: 'offers' },
+  /* 31 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 149, column: 7, text: 'wantsCib := outsiders == replicas', field: 'wantsCib' },
+  /* 32 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 151, column: 8, text: 'wantsCib' },
+  /* 33 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 196, column: 10, text: 'identifies()', reason: 'the ring takes the CIB\'s names as given' },
+  /* 34 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 197, column: 5, text: 'names := agreedNames(witnessed, [m.file for _, m in namings], mappingOf(cluster))', field: 'names' },
+  /* 35 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 198, column: 5, text: 'joining := if exists _, m in namings: m.file.dynamic then {} else replicas', field: 'joining' },
+  /* 36 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 212, column: 8, text: 'now != given' },
+  /* 37 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 232, column: 10, text: 'now != configuration()', reason: 'the stored CIB is right' },
+  /* 38 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 52, column: 10, text: 'now != commitState', reason: 'the value is unchanged' },
+  /* 39 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 53, column: 5, text: 'commitState := now', field: 'commitState' },
+  /* 40 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 60, column: 5, text: 'commitOffers := {}', field: 'commitOffers' },
+  /* 41 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 61, column: 5, text: 'committing := false', field: 'committing' },
+  /* 42 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 62, column: 5, text: 'reportedRevision := None', field: 'reportedRevision' },
+  /* 43 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 63, column: 5, text: 'storedRevisions := {}', field: 'storedRevisions' },
+  /* 44 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 64, column: 5, text: 'uncommitted := []', field: 'uncommitted' },
+  /* 45 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 68, column: 8, text: 'config.tracksCommits' },
+  /* 46 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 92, column: 5, text: 'committing := allTrackCommits()', field: 'committing' },
+  /* 47 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 95, column: 8, text: 'not committing' },
+  /* 48 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 97, column: 15, text: 'holders == []' },
+  /* 49 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 102, column: 12, text: 'older(merged.committed, one.committed)' },
+  /* 50 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 110, column: 8, text: 'committing and hasQuorum' },
+  /* 51 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 120, column: 10, text: 'awaitsCommit() and reportedRevision != Some(revision())', reason: 'the revision is committed or reported' },
+  /* 52 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 122, column: 5, text: 'reportedRevision := Some(revision())', field: 'reportedRevision' },
+  /* 53 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 123, column: 8, text: 'replicas == { self }' },
+  /* 54 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 131, column: 8, text: 'changesConfiguration(order) and awaitsCommit()' },
+  /* 55 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 132, column: 7, text: 'uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))', field: 'uncommitted' },
+  /* 56 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 139, column: 5, text: 'storedRevisions[member] := theirs', field: 'storedRevisions' },
+  /* 57 */ { kind: 'when', file: 'spec/cluster/replication/commits.mu', line: 140, column: 10, text: 'replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)', reason: 'some members have yet to store it' },
+  /* 58 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 144, column: 10, text: 'not older(theirs, one.revision)' },
+  /* 59 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 146, column: 5, text: 'uncommitted := [one for one in uncommitted where older(theirs, one.revision)]', field: 'uncommitted' },
+  /* 60 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 32, column: 8, text: 'foreign' },
+  /* 61 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 35, column: 15, text: 'given != before' },
+  /* 62 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 38, column: 10, text: 'conflict' },
+  /* 63 */ { kind: 'if', file: 'spec/cluster/replication/adoption.mu', line: 44, column: 8, text: 'discarded != []' },
+  /* 64 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 47, column: 5, text: 'founders := foundingNodes()', field: 'founders' },
+  /* 65 */ { kind: 'assign', file: 'spec/cluster/replication/adoption.mu', line: 52, column: 44, text: 'discarded := take([loser] + discarded, mostDiscarded)', field: 'discarded' },
+  /* 66 */ { kind: 'assign', file, line: 212, column: 5, text: 'loaded := [now]', field: 'loaded' },
+  /* 67 */ { kind: 'if', file, line: 214, column: 8, text: 'phase == Accepting' },
+  /* 68 */ { kind: 'where', file, line: 342, column: 26, text: 'allowed' },
+  /* 69 */ { kind: 'where', file, line: 343, column: 41, text: 'allowed' },
+  /* 70 */ { kind: 'where', file, line: 344, column: 34, text: 'allowed' },
+  /* 71 */ { kind: 'where', file, line: 348, column: 38, text: 'not granted' },
+  /* 72 */ { kind: 'if', file, line: 349, column: 15, text: 'allowed' },
+  /* 73 */ { kind: 'if', file, line: 351, column: 8, text: 'allowed' },
+  /* 74 */ { kind: 'when', file, line: 352, column: 10, text: 'from == self and id in keys(pending)', reason: 'the request is from another node, or was withdrawn' },
+  /* 75 */ { kind: 'assign', file, line: 353, column: 5, text: 'pending[id].waiting := Some(replicas)', field: 'pending' },
+  /* 76 */ { kind: 'if', file, line: 354, column: 8, text: 'revision() != before' },
+  /* 77 */ { kind: 'assign', file, line: 354, column: 31, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 78 */ { kind: 'if', file, line: 355, column: 8, text: 'order is Revise(_)' },
+  /* 79 */ { kind: 'assign', file, line: 355, column: 29, text: 'pending[id].revision := Some(revision())', field: 'pending' },
+  /* 80 */ { kind: 'assign', file, line: 356, column: 5, text: 'pending[id].refused := not accepted', field: 'pending' },
+  /* 81 */ { kind: 'if', file, line: 359, column: 8, text: 'not accepted and not pending[id].repeated' },
+  /* 82 */ { kind: 'if', file, line: 363, column: 8, text: 'not allowed' },
+  /* 83 */ { kind: 'if', file, line: 369, column: 8, text: 'tookEffect(before.edits, origin, edit)' },
+  /* 84 */ { kind: 'if', file, line: 374, column: 8, text: 'results == []' },
+  /* 85 */ { kind: 'if', file, line: 378, column: 8, text: 'edit.content == Unchanged' },
+  /* 86 */ { kind: 'if', file, line: 381, column: 10, text: '2 * size(replicas) > size(ringNodesOf(before.cluster))' },
+  /* 87 */ { kind: 'if', file, line: 384, column: 8, text: 'edit.resolves' },
+  /* 88 */ { kind: 'when', file, line: 401, column: 10, text: 'revision().ring != synced and revision().epoch > 0', reason: 'the revision is from this ring, or is the initial CIB' },
+  /* 89 */ { kind: 'when', file, line: 409, column: 10, text: 'pending[id].waiting != None', reason: 'the input is from an earlier ring' },
+  /* 90 */ { kind: 'assign', file, line: 411, column: 5, text: 'pending[id].waiting := Some(waiting)', field: 'pending' },
+  /* 91 */ { kind: 'if', file, line: 412, column: 8, text: 'waiting == {}' },
+  /* 92 */ { kind: 'if', file, line: 418, column: 8, text: 'decided and not done' },
+  /* 93 */ { kind: 'where', file, line: 420, column: 24, text: 'done and made.epoch > 0' },
+  /* 94 */ { kind: 'assign', file, line: 423, column: 5, text: 'pending := pending - { id }', field: 'pending' },
+  /* 95 */ { kind: 'assign', file, line: 455, column: 5, text: 'discarded := []', field: 'discarded' },
+  /* 96 */ { kind: 'assign', file, line: 456, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 97 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 46, column: 10, text: 'full != diskFull', reason: 'the value is unchanged' },
+  /* 98 */ { kind: 'assign', file: 'spec/cluster/replication/storage.mu', line: 47, column: 5, text: 'diskFull := full', field: 'diskFull' },
+  /* 99 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 48, column: 8, text: 'replicas != {}' },
+  /* 100 */ { kind: 'when', file: 'spec/cluster/replication/storage.mu', line: 89, column: 10, text: 'request.ring == synced', reason: 'the input is from an earlier ring' },
+  /* 101 */ { kind: 'if', file: 'spec/cluster/replication/storage.mu', line: 90, column: 8, text: 'stored' },
+  /* 102 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 63, column: 33, text: 'home := Some(stored)', field: 'home' },
+  /* 103 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 65, column: 8, text: 'description != None or config.tracksCommits' },
+  /* 104 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 65, column: 54, text: 'hasQuorum := quorate', field: 'hasQuorum' },
+  /* 105 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 69, column: 5, text: 'description := Some(now)', field: 'description' },
+  /* 106 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 70, column: 8, text: 'established' },
+  /* 107 */ { kind: 'if', file: 'spec/cluster/replication/introductions.mu', line: 71, column: 8, text: 'self in namings and namings[self].file != ownFile(now)' },
+  /* 108 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 74, column: 10, text: 'description != None', reason: 'names are taken as given' },
+  /* 109 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 75, column: 5, text: 'witnessed := witnessed & roster.active', field: 'witnessed' },
+  /* 110 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 76, column: 10, text: 'roster.quorate and roster.started and not established', reason: 'the cluster is starting, or its home is recorded' },
+  /* 111 */ { kind: 'assign', file: 'spec/cluster/replication/introductions.mu', line: 77, column: 5, text: 'established := true', field: 'established' },
+  /* 112 */ { kind: 'when', file: 'spec/cluster/replication/introductions.mu', line: 167, column: 10, text: 'wantsCib and hasQuorum and identifies()', reason: 'the ring has a CIB, or cannot change it' },
+  /* 113 */ { kind: 'if', file: 'spec/cluster/replication/commits.mu', line: 48, column: 8, text: 'loaded != [] and commit.revision == revision()' },
+  /* 114 */ { kind: 'assign', file: 'spec/cluster/replication/commits.mu', line: 48, column: 57, text: 'commitState := Some(commit)', field: 'commitState' },
+  /* 115 */ { kind: 'when', file, line: 191, column: 10, text: 'stored is Some(s)', reason: 'no CIB is stored, so the initial one applies' },
+  /* 116 */ { kind: 'assign', file, line: 192, column: 5, text: 'loaded := [s.current]', field: 'loaded' },
+  /* 117 */ { kind: 'assign', file, line: 193, column: 5, text: 'discarded := s.discarded', field: 'discarded' },
+  /* 118 */ { kind: 'when', file, line: 197, column: 10, text: 'loaded == []', reason: 'a stored CIB was loaded' },
+  /* 119 */ { kind: 'assign', file, line: 198, column: 5, text: 'loaded := [ Configuration( cluster: cluster, lineage: [Revision(ring: synced, epoch: 0)], standby: {}, defined: {}, imported: None, edits: noEdits ) ]', field: 'loaded' },
+  /* 120 */ { kind: 'assign', file, line: 219, column: 21, text: 'become Syncing', field: 'phase' },
+  /* 121 */ { kind: 'assign', file, line: 221, column: 5, text: 'become Syncing', field: 'phase' },
+  /* 122 */ { kind: 'assign', file, line: 222, column: 5, text: 'synced := ring', field: 'synced' },
+  /* 123 */ { kind: 'assign', file, line: 223, column: 5, text: 'replicas := members', field: 'replicas' },
+  /* 124 */ { kind: 'assign', file, line: 224, column: 5, text: 'offers := {}', field: 'offers' },
+  /* 125 */ { kind: 'assign', file, line: 225, column: 5, text: 'digests := {}', field: 'digests' },
+  /* 126 */ { kind: 'assign', file, line: 226, column: 5, text: 'conflicts := {}', field: 'conflicts' },
+  /* 127 */ { kind: 'assign', file, line: 227, column: 5, text: 'fullDisks := {}', field: 'fullDisks' },
+  /* 128 */ { kind: 'if', file, line: 231, column: 10, text: 'isPerishable(p.order)' },
+  /* 129 */ { kind: 'assign', file, line: 234, column: 9, text: 'pending[id] := p with { waiting: None, unchecked: {}, repeated: p.order is Revise(_) }', field: 'pending' },
+  /* 130 */ { kind: 'when', file, line: 239, column: 10, text: 'ring == synced', reason: 'the input is from an earlier ring' },
+  /* 131 */ { kind: 'if', file, line: 240, column: 8, text: 'diskFull' },
+  /* 132 */ { kind: 'if', file, line: 241, column: 8, text: 'config.comparesDigests' },
+  /* 133 */ { kind: 'where', file, line: 251, column: 37, text: 'ring == synced' },
+  /* 134 */ { kind: 'assign', file, line: 251, column: 55, text: 'digests[from] := digest', field: 'digests' },
+  /* 135 */ { kind: 'where', file, line: 252, column: 59, text: 'ring == synced' },
+  /* 136 */ { kind: 'assign', file, line: 253, column: 9, text: 'offers[from] := Offer(revision: theirs, served: running, protocol: version)', field: 'offers' },
+  /* 137 */ { kind: 'when', file, line: 254, column: 14, text: 'replicas subset keys(offers)', reason: 'some members have not offered their revision yet' },
+  /* 138 */ { kind: 'assign', file, line: 255, column: 9, text: 'protocol := min([offer.protocol for _, offer in offers])', field: 'protocol' },
+  /* 139 */ { kind: 'when', file, line: 256, column: 14, text: 'protocol >= oldestProtocol', reason: 'a member\'s release is too old, as `cluster/versions` reports' },
+  /* 140 */ { kind: 'if', file, line: 259, column: 12, text: 'admitted and allHaveIt()' },
+  /* 141 */ { kind: 'if', file, line: 261, column: 19, text: 'admitted and self == newest()' },
+  /* 142 */ { kind: 'assign', file, line: 264, column: 9, text: 'offers := {}', field: 'offers' },
+  /* 143 */ { kind: 'where', file, line: 266, column: 56, text: 'ring == synced and from in naming.file.names' },
+  /* 144 */ { kind: 'where', file, line: 272, column: 34, text: 'ring == synced and not wantsCib and protocol >= oldestProtocol' },
+  /* 145 */ { kind: 'where', file, line: 276, column: 38, text: 'ring == synced and wantsCib' },
+  /* 146 */ { kind: 'assign', file, line: 277, column: 9, text: 'wantsCib := false', field: 'wantsCib' },
+  /* 147 */ { kind: 'where', file, line: 281, column: 39, text: 'ring == synced' },
+  /* 148 */ { kind: 'assign', file, line: 281, column: 57, text: 'commitOffers[from] := theirs', field: 'commitOffers' },
+  /* 149 */ { kind: 'where', file, line: 282, column: 42, text: 'ring == synced and phase == Accepting' },
+  /* 150 */ { kind: 'assign', file, line: 283, column: 36, text: 'conflicts[from] := revisions', field: 'conflicts' },
+  /* 151 */ { kind: 'where', file, line: 284, column: 47, text: 'phase == Accepting' },
+  /* 152 */ { kind: 'where', file, line: 285, column: 32, text: 'asker == self and id in keys(pending)' },
+  /* 153 */ { kind: 'where', file, line: 286, column: 40, text: 'isOwnRequest(ring, asker, id)' },
+  /* 154 */ { kind: 'where', file, line: 287, column: 36, text: 'ring == synced' },
+  /* 155 */ { kind: 'assign', file, line: 287, column: 54, text: 'fullDisks := if full then fullDisks + { from } else fullDisks - { from }', field: 'fullDisks' },
+  /* 156 */ { kind: 'where', file, line: 289, column: 42, text: 'ring == synced' },
+  /* 157 */ { kind: 'where', file, line: 293, column: 50, text: 'isOwnRequest(ring, asker, id)' },
+  /* 158 */ { kind: 'if', file, line: 302, column: 8, text: 'phase == Syncing' },
+  /* 159 */ { kind: 'assign', file, line: 305, column: 5, text: 'become Accepting', field: 'phase' },
+  /* 160 */ { kind: 'assign', file, line: 306, column: 5, text: 'writable := quorate', field: 'writable' },
+  /* 161 */ { kind: 'when', file, line: 307, column: 10, text: 'quorate', reason: 'nothing changes without quorum' },
+  /* 162 */ { kind: 'assign', file, line: 308, column: 5, text: 'served := true', field: 'served' },
+  /* 163 */ { kind: 'if', file, line: 310, column: 8, text: 'revision().ring.seq == 0' },
+  /* 164 */ { kind: 'when', file, line: 321, column: 10, text: 'id not in keys(pending)', reason: 'the request is already pending' },
+  /* 165 */ { kind: 'if', file, line: 322, column: 8, text: 'wantsCib and order == RequestShutdown' },
+  /* 166 */ { kind: 'if', file, line: 323, column: 8, text: 'order is Revise(_) and exists _, p in pending: p.order is Revise(_)' },
+  /* 167 */ { kind: 'assign', file, line: 328, column: 5, text: 'pending[id] := Pending(order: order, base: revision().epoch, waiting: None, revision: None, unchecked: {})', field: 'pending' },
+  /* 168 */ { kind: 'if', file, line: 329, column: 8, text: 'phase == Accepting' },
+  /* 169 */ { kind: 'if', file, line: 329, column: 50, text: 'isPerishable(order)' },
+  /* 170 */ { kind: 'assign', file, line: 334, column: 21, text: 'pending := pending - { id }', field: 'pending' },
 ]
 
 const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
@@ -2040,16 +2376,23 @@ const rulesOfReplicator: Rules<ReplicatorConfig, ReplicatorState> = {
     { name: 'revisions', shape: { kind: 'map', key: { kind: 'node' }, of: RevisionShape }, durable: false },
     { name: 'names', shape: { kind: 'map', key: { kind: 'node' }, of: NodeNameShape }, durable: false },
     { name: 'joining', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'founders', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'outsiders', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'wantsCib', shape: { kind: 'bool' }, durable: false },
     { name: 'hasQuorum', shape: { kind: 'bool' }, durable: false },
+    { name: 'commitState', shape: { kind: 'option', of: CommitStateShape }, durable: false },
+    { name: 'commitOffers', shape: { kind: 'map', key: { kind: 'node' }, of: CommitStateShape }, durable: false },
+    { name: 'committing', shape: { kind: 'bool' }, durable: false },
+    { name: 'reportedRevision', shape: { kind: 'option', of: RevisionShape }, durable: false },
+    { name: 'storedRevisions', shape: { kind: 'map', key: { kind: 'node' }, of: RevisionShape }, durable: false },
+    { name: 'uncommitted', shape: { kind: 'list', of: UncommittedShape }, durable: false },
   ],
   fresh: freshOfReplicator,
   react: reactOfReplicator,
   draft: (before, write) => produce<ReplicatorState, Open<ReplicatorState>>(before, write),
 }
 
-/** spec/cluster/replication.mu:133 */
+/** spec/cluster/replication.mu:138 */
 export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   hears: DiskChanged
     | SpaceChecked
@@ -2059,6 +2402,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | Described
     | RosterIs
     | SupplyCib
+    | CommitStateLoaded
     | CibLoaded
     | FirstCib
     | Transitional
@@ -2079,10 +2423,11 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     | StateSetAside
     | NodesCorrected
     | Revised
-    | SaveCib
+    | SaveCommitState
     | Superseded
     | Discarded
     | Synchronized
+    | SaveCib
     | Obey
     | Stale
     | Acknowledged
@@ -2097,7 +2442,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
   kind: 'machine',
   name: 'Replicator',
   module: 'cluster/replication',
-  hash: 'cc2cb5a3e0fe07f3fb7a8486bf20bf55c09efdb684887682e1a7637505a24ef9',
+  hash: '1bd980e08580dbb58d9a10ed40090ac13e5f2e3cbac2bd53088f8281322d6b93',
   config: settingsOfReplicator.fields,
   phases: ['Syncing', 'Accepting'],
   state: rulesOfReplicator.state,
@@ -2112,6 +2457,7 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     DescribedShape,
     RosterIsShape,
     SupplyCibShape,
+    CommitStateLoadedShape,
     CibLoadedShape,
     FirstCibShape,
     TransitionalShape,
@@ -2135,10 +2481,11 @@ export const Replicator: Machine<ReplicatorConfig, ReplicatorState, {
     StateSetAsideShape,
     NodesCorrectedShape,
     RevisedShape,
-    SaveCibShape,
+    SaveCommitStateShape,
     SupersededShape,
     DiscardedShape,
     SynchronizedShape,
+    SaveCibShape,
     ObeyShape,
     StaleShape,
     AcknowledgedShape,

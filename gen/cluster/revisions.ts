@@ -22,11 +22,29 @@ const { itemAt } = partialOps(file)
  */
 export type Revision = Rec & { readonly ring: Ring; readonly epoch: number }
 
+/**
+ * A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows all members of
+ * a ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
+ * (spec/cluster/revisions.mu:35)
+ */
+export type CommitState = Rec & { readonly revision: Revision; readonly committed: Revision; readonly usedOn: number }
+
 export const RevisionShape: RecordShape = {
   kind: 'record',
   name: 'Revision',
   tag: false,
   fields: [{ name: 'ring', shape: RingShape }, { name: 'epoch', shape: { kind: 'int' } }],
+}
+
+export const CommitStateShape: RecordShape = {
+  kind: 'record',
+  name: 'CommitState',
+  tag: false,
+  fields: [
+    { name: 'revision', shape: RevisionShape },
+    { name: 'committed', shape: RevisionShape },
+    { name: 'usedOn', shape: { kind: 'int' } },
+  ],
 }
 
 const Ring$ = maker<Ring>('rep', 'seq')

@@ -241,7 +241,7 @@ export const ControllerWords: Machine<ControllerWordsConfig, ControllerWordsStat
   kind: 'machine',
   name: 'ControllerWords',
   module: 'cluster/stacks',
-  hash: 'd7ee6b87ff41cafd82d2aa73e72d58b8288f00e5a31b714235d0732d85a25073',
+  hash: '6eb16e4e1654cd6649b45f0f309b607101944025223e6597391fc099904c4c5c',
   config: settings.fields,
   phases: [],
   state: rules.state,

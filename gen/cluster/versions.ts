@@ -46,14 +46,14 @@ import {
 
 const file = 'spec/cluster/versions.mu'
 
-/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:43) */
+/** A member uses another version. `None` means version 1 or 2. (spec/cluster/versions.mu:47) */
 export type Incompatible = Rec & {
   readonly kind: 'Incompatible'
   readonly node: NodeId
   readonly version: number | null
 }
 
-/** spec/cluster/versions.mu:45 */
+/** spec/cluster/versions.mu:49 */
 export type Foreign = Rec & { readonly version: number | null }
 
 export const IncompatibleShape: RecordShape = {
@@ -107,6 +107,12 @@ export const rolesProtocol: number = 10
 
 /** From this version on, a node stops the resources of a lost ticket if it cannot be fenced for them. */
 export const deadManProtocol: number = 10
+
+/** From this version on, an unacknowledged change is dropped once a quorate ring has done without it. */
+export const commitProtocol: number = 10
+
+/** From this version on, a cluster's first CIB gets all listed nodes, even with a dynamic nodelist. */
+export const foundingProtocol: number = 10
 
 /** The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number. */
 export const generation: number = 4
@@ -170,14 +176,14 @@ function react(name: string): Reaction<VersionsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/versions.mu:54 */
+/** spec/cluster/versions.mu:58 */
 function onRegular(x: VersionsWork): void {
   const { state } = x
   state.foreign = x.wrote(2, emptyMap<NodeId, Foreign>())
   state.unable = x.wrote(3, emptySet<NodeId>())
 }
 
-/** spec/cluster/versions.mu:58 */
+/** spec/cluster/versions.mu:62 */
 function onSyncDone(x: VersionsWork): void {
   x.emit(Multicast$({
     kind: 'Multicast',
@@ -185,7 +191,7 @@ function onSyncDone(x: VersionsWork): void {
   }))
 }
 
-/** spec/cluster/versions.mu:62 */
+/** spec/cluster/versions.mu:66 */
 function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   const { state } = x
   matched: {
@@ -217,7 +223,7 @@ function onDeliver(x: VersionsWork, { payload, from: peer }: Deliver): void {
   }
 }
 
-/** spec/cluster/versions.mu:73 */
+/** spec/cluster/versions.mu:77 */
 function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): void {
   if (!x.asked(8, msg.kind === 'Offers')) return x.refuse(8) // the message shows no older version
   if (msg.kind === 'Offers') {
@@ -227,7 +233,7 @@ function onAnnounced(x: VersionsWork, { word: msg, from: from2 }: Announced): vo
   } else {}
 }
 
-/** spec/cluster/versions.mu:77 */
+/** spec/cluster/versions.mu:81 */
 function note(x: VersionsWork, node: NodeId, version: number | null): void {
   const { state } = x
   if (!x.asked(0, !has(keysOf(state.foreign), node))) return // once on each ring
@@ -242,16 +248,16 @@ const settings: Settings<VersionsConfig> = {
 }
 
 const sites: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 78, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
-  /* 1 */ { kind: 'assign', file, line: 79, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
-  /* 2 */ { kind: 'assign', file, line: 55, column: 5, text: 'foreign := {}', field: 'foreign' },
-  /* 3 */ { kind: 'assign', file, line: 56, column: 5, text: 'unable := {}', field: 'unable' },
-  /* 4 */ { kind: 'where', file, line: 64, column: 46, text: 'group == versionGroup and version != generation' },
-  /* 5 */ { kind: 'where', file, line: 68, column: 43, text: 'group == versionGroup and body == ""' },
-  /* 6 */ { kind: 'assign', file, line: 68, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
-  /* 7 */ { kind: 'where', file, line: 69, column: 40, text: 'group == unversionedGroup' },
-  /* 8 */ { kind: 'when', file, line: 74, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
-  /* 9 */ { kind: 'when', file, line: 74, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 0 */ { kind: 'when', file, line: 82, column: 10, text: 'node not in keys(foreign)', reason: 'once on each ring' },
+  /* 1 */ { kind: 'assign', file, line: 83, column: 5, text: 'foreign[node] := Foreign(version: version)', field: 'foreign' },
+  /* 2 */ { kind: 'assign', file, line: 59, column: 5, text: 'foreign := {}', field: 'foreign' },
+  /* 3 */ { kind: 'assign', file, line: 60, column: 5, text: 'unable := {}', field: 'unable' },
+  /* 4 */ { kind: 'where', file, line: 68, column: 46, text: 'group == versionGroup and version != generation' },
+  /* 5 */ { kind: 'where', file, line: 72, column: 43, text: 'group == versionGroup and body == ""' },
+  /* 6 */ { kind: 'assign', file, line: 72, column: 83, text: 'unable := unable + { peer }', field: 'unable' },
+  /* 7 */ { kind: 'where', file, line: 73, column: 40, text: 'group == unversionedGroup' },
+  /* 8 */ { kind: 'when', file, line: 78, column: 10, text: 'msg is RevisionOffer(_, _, _, version) and version < oldestProtocol', reason: 'the message shows no older version' },
+  /* 9 */ { kind: 'when', file, line: 78, column: 53, text: 'version < oldestProtocol', reason: 'the message shows no older version' },
 ]
 
 const rules: Rules<VersionsConfig, VersionsState> = {
@@ -264,7 +270,7 @@ const rules: Rules<VersionsConfig, VersionsState> = {
   draft: (before, write) => produce<VersionsState, Open<VersionsState>>(before, write),
 }
 
-/** spec/cluster/versions.mu:47 */
+/** spec/cluster/versions.mu:51 */
 export const Versions: Machine<VersionsConfig, VersionsState, {
   hears: Regular | SyncDone | Deliver | Announced,
   emits: Incompatible | Multicast,
@@ -273,7 +279,7 @@ export const Versions: Machine<VersionsConfig, VersionsState, {
   kind: 'machine',
   name: 'Versions',
   module: 'cluster/versions',
-  hash: '3a439e488bcd8b08e233a1ec82f9a5df2b61932c3afdd4899e66d3cb6ab04c7c',
+  hash: '4713bbe6973f6ec99839524bb02f0b34c3254a0314f58a1378a428c5aa44028d',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -164,6 +164,8 @@ machine Controller {
     barred: set<text> = {}
     /// An attempt to unfence a node has failed on this ring.
     unfencingFailed: bool = false
+    /// An attempt to fence has failed after the loss of a ticket with `loss-policy=fence`, and fencing has been needed ever since.
+    deadManFailed: bool = false
     /// The requests last passed to the fence scheduler, by target.
     fencing: map<Node, Request> = {}
     /// For each ticket that was revoked or put on standby, whether its dependent resources have stopped.
@@ -245,6 +247,10 @@ machine Controller {
     match msg {
       OperationResult(job, ending) => recordResult(from, job, ending)
       Fenced(node, done, _) where done => recordFenced(node)
+      Fenced(node, _, _) where holdsUpDeadMan(node) => {
+        deadManFailed := true
+        abortTransition("the resources of a lost ticket cannot wait for the fencing")
+      }
       Unfenced(node, done) where done => recordUnfenced(node)
       Unfenced(_, _) where not unfencingFailed => {
         unfencingFailed := true

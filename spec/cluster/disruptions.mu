@@ -3,7 +3,7 @@
 /// **A healthy resource is stopped, demoted or moved, and a node is fenced, only if the scheduler would do so given the true state of
 /// the machines** (`NoNeedlessDisruption`). `cluster/dry-runs` has the second half of the guarantee.
 ///
-/// Assumptions, besides those of `cluster/properties`:
+/// src/docs/run/assumptions.md has the assumptions. The terms mean the following:
 ///
 /// - A node is healthy only while its daemon runs and reaches all other nodes. After a loss it counts as unhealthy until a device has
 ///   fenced it once, or the faults have ended. A full disk or a slow membership change does not make a node unhealthy.
@@ -12,9 +12,6 @@
 /// - An instance is healthy if it runs and its agent has not failed since its last start, or the monitor that failed has succeeded
 ///   again. A change behind the cluster's back, such as a recovery or a start by hand, counts only once a monitor has seen it and its
 ///   result has had time to arrive. A failure that the cluster itself causes, by keeping an agent waiting, does not count.
-/// - An operator refreshes an unmanaged resource whose parameters have changed only after restarting it by hand (see `cluster/cleanup`).
-/// - A state folder is not lost or replaced by an older copy while the node's resources run. The node may then not know their
-///   parameters, and restart them.
 /// - The configuration, the quorum, the tickets and the node attributes are taken as the cluster knows them.
 
 use policy/ocf: exitNotRunning, exitOk, exitPromoted, statusDone, statusPending, taskDemote, taskMigrateTo, taskMonitor,

@@ -19,7 +19,7 @@ use cluster/fencer: Request, SwitchOn
 use cluster/peers: Absence
 use cluster/recovery: RecoveryHint
 use cluster/remote-messages: RemoteReport, Directive, RemoteSession
-use cluster/revisions: Revision
+use cluster/revisions: CommitState, Revision
 use cluster/nodelist: Snapshot
 use cluster/identity: Naming
 use cluster/provenance: Provenance
@@ -135,6 +135,11 @@ type ControllerMessage as "CibWord" =
   | RequestSubmitted as "Asked"(id: int, order: ClusterRequest, base: int)
   // The sender has applied and stored request `id` of node `asker`.
   | Applied(asker: Node, id: int)
+  // Commits (`cluster/replication/commits`).
+  // What the sender knows of its revision, sent before `RevisionOffer`.
+  | CommitOffer(ring: Ring, commit: CommitState)
+  // The sender has stored this revision.
+  | RevisionStored(ring: Ring, revision: Revision)
   // Full disks (`cluster/replication/storage`).
   // The sender has applied that request, and has no space to store the resulting configuration.
   | NotStored(ring: Ring, asker: Node, id: int)

@@ -3,7 +3,8 @@
 /// Each node reads its own file, and multicasts the contents (`ShareNodelist`) on each new ring and after each reload. All members then
 /// make the same decision at the same point of the total order (`AmendNodes`). No node acts for the others, so a crash cannot leave a
 /// change half done. A node is added when it is listed and has joined the ring. It is removed when a reload has delisted it and it is
-/// known to run no resources, and never merely because it is down.
+/// known to run no resources, and never merely because it is down. A cluster's first CIB has all nodes that are listed then (see
+/// `cluster/replication/introductions`).
 ///
 /// `NodelistEdits` and `NodelistRestarts` (cluster/models/nodelist) check the conditions for adding (`listedAndSeen`) and removing a
 /// node (`onlyByDelisting`, `offlineAndClean`), and that all members decide alike (`decideAlike`).

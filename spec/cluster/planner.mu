@@ -18,6 +18,7 @@ use cluster/recheck: overdueClearings
 use cluster/outcomes: nodeHistoryOf, withTransientValue
 use cluster/peers: withNodeHistory
 use cluster/planner/bans: withNewcomersBanned
+use cluster/planner/dead-man: hasOperations, outlivesTicket, withFencingOf, withoutFailedStops, withoutFencing
 use cluster/planner/promotions: PausedPromotions, promotionRetry, withPromotionsPaused
 use cluster/planner/replanning: Replan
 use cluster/probes-first: probesFirst, withoutAnsweredProbes
@@ -28,7 +29,7 @@ use cluster/steps: Step, canonicalSteps, clearingsIn, endsClearedFailure, fences
   promotingAfterProbes, stopsSurplusInstance, taskOf, withoutUnsafeRecoveries
 use cluster/ticket-loss: afterOpposites, assumingActive, assumingPromoted, fencingMembersFirst, handsOver,
   handsOverByFencing, urgentSteps, withoutStartupFencing, withoutWaitingStarts
-use cluster/versions: gateProtocol, protocolVersion, unfencingProtocol
+use cluster/versions: deadManProtocol, gateProtocol, protocolVersion, unfencingProtocol
 
 /// - `cluster`: the replica, with the transient attributes.
 /// - `earlier`: the unfinished steps of the aborted transition.
@@ -44,6 +45,7 @@ type PlanInput = {
   startingUp: bool = false,
   hasLeftovers: bool = false,
   unfencingFailed: bool = false,
+  deadManFailed: bool = false,
   rebooting: set<Node>,
   inGracePeriod: set<Node>,
   doubted: set<text>,
@@ -69,6 +71,7 @@ fn idleInput(cib: Cib): PlanInput =
 /// - `steps`: what to execute. Unless the plan `begins` a transition, they only clear fail counts, and the aborted transition remains.
 /// - `replans`: when and why to plan again. Without any, the cluster rests after these steps.
 /// - `notifiesOnce`: the next plan would only repeat the notifications until a fencing or another action has ended.
+/// - `bypassesFencing`: the steps are those of `cluster/planner/dead-man`, whose graph says nothing about unclean nodes.
 /// - `cluster`, `transition`, `graph`: the replica with its locks, and the scheduler's result. Its `deferred` actions are no steps.
 /// - `doubted`, `locks`: the new values of these inputs.
 type TransitionPlan = {
@@ -76,6 +79,7 @@ type TransitionPlan = {
   replans: list<Replan>,
   begins: bool = false,
   notifiesOnce: bool = false,
+  bypassesFencing: bool = false,
   cluster: Cluster,
   transition: Transition,
   graph: map<int, Step>,
@@ -85,6 +89,38 @@ type TransitionPlan = {
 }
 
 fn planTransition(input: PlanInput): TransitionPlan {
+  let plan = regularPlan(input)
+  let isStuck =
+    input.protocol >= deadManProtocol and outlivesTicket(plan.transition.work, plan.graph, input.deadManFailed)
+  return if isStuck then stoppingUnfenced(plan, input) else plan
+}
+
+/// Replaces a plan by the stops for a lost ticket, if any can begin.
+fn stoppingUnfenced(regular: TransitionPlan, input: PlanInput): TransitionPlan {
+  let cib = withoutFencing(schedulerInput(regular.cluster.cib, input with { urgent: true }))
+  let transition = scheduleWithoutDeadlock(assumingActive(cib))
+  let graph = canonicalSteps(transition)
+  let stops = possibleSteps(
+    urgentSteps(withoutFailedStops(graph, cib), input.earlier, cib),
+    input,
+    cib,
+    transition.work
+  )
+  if not hasOperations(stops) { return regular }
+  return regular with {
+    steps: withFencingOf(stops, regular.steps),
+    replans: [ReplanAfterActions("only the stops for a lost ticket are taken")],
+    begins: true,
+    notifiesOnce: false,
+    bypassesFencing: true,
+    transition: transition,
+    graph: graph,
+    deferred: { s.action for _, s in graph } - { s.action for id, s in stops where id >= 0 },
+    locks: input.locks
+  }
+}
+
+fn regularPlan(input: PlanInput): TransitionPlan {
   let cluster = withLocks(input.cluster, input.locks)
   let cib = schedulerInput(cluster.cib, input)
   // An instance whose demotion has failed may be promoted, and an action in flight may activate what has to stop.

@@ -1,28 +1,13 @@
 /// The guarantees of a cluster, stated over the real state of its machines rather than its nodes' beliefs. Models, the simulation and
 /// `muster conform` check these monitors. The environment that simulates or observes the machines emits the signals.
 ///
-/// Assumptions:
+/// src/docs/run/assumptions.md lists the assumptions, each with a model that fails without it. Tickets add these:
 ///
-/// - Fencing and `startup-fencing` are on, resources require fencing and are probed, and only the cluster starts them. No probe, stop
-///   or demotion has `on-fail=ignore`.
-/// - Agents report correct results. A fence device that succeeds has acted on the node that its host list, `list` or `status` accepted. An
-///   operator confirms the fencing of a node only if it is off, and unfences a node only if it runs no resources.
-/// - A device that isolates a node without resetting it says so: by `automatic` or `on_target`, by the lack of `on`, by
-///   `pcmk_reboot_action=off`, or by `provides=unfencing`. An agent's own `reboot` resets the node. An isolated node is reset before it
-///   rejoins if it runs an unmanaged resource, or if its state folder was replaced by one from an earlier boot
-///   (see `cluster/rejoining`).
-/// - A call of `on` has no effect after its timeout. If its caller is lost, a daemon that has consented to the call is in each ring that
-///   fences the same target until then (see `cluster/fencer/consent`).
-/// - A machine that the nodelist no longer has is off before the other nodes restart (see `cluster/identity`).
-/// - Watchdogs work as `cluster/watchdog` assumes.
 /// - Across sites: ticket daemons run with `--registry` (the single-owner protocol), and clocks drift by at most 1 %. A site that loses a
 ///   ticket involuntarily stops or fences the dependent resources within `acquire-after`. That takes managed resources, a running daemon
 ///   on each of their machines or a quorate partition that can fence them, and time for a membership change and for the probes of a
 ///   restarted daemon. Where a stop can take longer, or fail, only `loss-policy=fence` meets this.
 /// - A ticket daemon may lose its state folder, but is not given an old copy of it. A site that runs it as a cluster resource has fencing.
-/// - An acknowledged change survives while one disk that stored it does.
-/// - A change that adds a node or a satellite is on the disks of a quorum before all members restart. Only full disks can prevent that,
-///   and the change is then not acknowledged (see `cluster/replication/storage`).
 
 use totem/recording: Unrecorded
 use totem/types: Ring

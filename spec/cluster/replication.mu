@@ -8,6 +8,7 @@
 /// configuration (`CibSync`), and all adopt it and emit `Synchronized`. If a member's own configuration is not an ancestor of the newest,
 /// there is a conflict: the member preserves the loser on disk and reports it (`ConflictReport`).
 /// `cluster/replication/introductions` first excludes the configurations of other clusters, and corrects the nodes of every CIB.
+/// `cluster/replication/commits` excludes the unacknowledged changes that the cluster has since done without.
 ///
 /// A request (`SubmitRequest`) is multicast as `RequestSubmitted`. Every member applies it in the ring's total order, stores the result
 /// and multicasts `Applied`. The request is acknowledged (`RequestAnswered`) only when all members have confirmed it, because a node's
@@ -23,15 +24,16 @@
 ///   reported as stale has no effect (`staleHadNoEffect`). See `TwoWriters`.
 
 use totem/types: Ring, Regular, SyncDone, Transitional
-use cluster/properties: Revised, Acknowledged, Superseded, InForce
+use cluster/properties: Revised, Acknowledged, InForce
 use cluster/nodelist: AmendNodes
 use policy/values: NameValueSet, merged, emptyContext, boolValue
 use cluster/messages: Cluster, Configuration, ClusterRequest, Announce, Announced, SubmitRequest, RequestAnswered,
-  Withdraw, FirstCib, Loaded, ProtocolAgreed, Synchronized, Reconfigured, Serving, ApplyRequest, booleanValue, Drain,
-  mappingOf, ringNodesOf, withMapping
+  Withdraw, FirstCib, Loaded, ProtocolAgreed, Reconfigured, Serving, ApplyRequest, booleanValue, Drain, mappingOf,
+  ringNodesOf, withMapping
 use cluster/edits: Edit, withEditLogged, noEdits, tookEffect
-use cluster/revisions: Revision, descends, extended, older
+use cluster/revisions: CommitState, Revision, extended
 use cluster/versions: oldestProtocol, protocolVersion
+use cluster/replication/commits: CommitStateLoaded, SaveCommitState
 use cluster/replication/storage: CheckSpace, RequestKey
 use cluster/roster: withNodesChanged
 use cluster/provenance: Home
@@ -61,11 +63,14 @@ machine CibStore {
   durable {
     stored: Stored? = None
     recordedHome: Home? = None
+    recordedCommit: CommitState? = None
   }
   on start {
     emit CibLoaded(stored)
     if recordedHome is Some(home) { emit HomeLoaded(home) }
+    if recordedCommit is Some(commit) { emit CommitStateLoaded(commit) }
   }
+  on SaveCommitState(commit) { recordedCommit := commit }
   on SaveHome(home) { recordedHome := Some(home) }
   on SaveCib(stored: now) { stored := Some(now) }
 }
@@ -137,6 +142,8 @@ machine Replicator {
     comparesDigests: bool = false
     /// Whether the runtime answers `CheckSpace` and `CheckStored`. Without that, every save succeeds.
     checksStorage: bool = false
+    /// Whether `cluster/replication/commits` applies. Daemons set this. Without it, every stored change counts as committed.
+    tracksCommits: bool = false
     /// The newest version of the controllers' protocol that this node has.
     protocol: int = protocolVersion
   }
@@ -173,6 +180,10 @@ machine Replicator {
 
   include cluster/replication/introductions
 
+  include cluster/replication/commits
+
+  include cluster/replication/adoption
+
   fn configuration(): Configuration = loaded[0]
   fn revision(): Revision = loaded[0].lineage[0]
 
@@ -200,6 +211,7 @@ machine Replicator {
   routine store(now: Configuration) {
     loaded := [now]
     emit SaveCib(stored: Stored(current: now, discarded: discarded))
+    if phase == Accepting { reportRevision() }
   }
 
   // ---------------------------------------------------------------- a new ring
@@ -214,6 +226,7 @@ machine Replicator {
     conflicts := {}
     fullDisks := {}
     forgetIntroductions()
+    forgetCommitRound()
     for id, p in pending {
       if isPerishable(p.order) {
         answer(id, false)
@@ -229,6 +242,7 @@ machine Replicator {
       emit Announce(msg: HasDigest(ring, digest: digestOf(configuration().cluster.source)))
     }
     introduce()
+    offerCommitState()
     emit Announce(msg: RevisionOffer(ring, revision: offeredRevision(), served: served, protocol: config.protocol))
   }
 
@@ -264,6 +278,8 @@ machine Replicator {
         let complete = correct(given, listedRingNodes())
         adopt(complete, isForeignTo(from))
       }
+      CommitOffer(ring, theirs) where ring == synced => commitOffers[from] := theirs
+      RevisionStored(ring, theirs) where ring == synced and phase == Accepting => countStored(from, theirs)
       ConflictReport(revisions) => conflicts[from] := revisions
       RequestSubmitted(id, order, base) where phase == Accepting => apply(id, order, base, from)
       Applied(asker, id) where asker == self and id in keys(pending) => confirm(id, from)
@@ -281,48 +297,6 @@ machine Replicator {
 
   fn isOwnRequest(ring: Ring, asker: Node, id: int): bool = ring == synced and asker == self and id in keys(pending)
 
-  fn allHaveIt(): bool =
-    outsiders == {}
-      and forall n, offer in offers: offer.revision == offers[self].revision and get(digests, n) == get(digests, self)
-
-  /// The member with the newest revision. In a tie, a member that has `served` wins: after a split, that is the side that was not
-  /// fenced.
-  fn newest(): Node {
-    var best = min(replicas - outsiders)
-    for n, offer in offers - outsiders {
-      let other = offers[best]
-      if older(other.revision, offer.revision)
-        or not older(offer.revision, other.revision) and offer.served and not other.served {
-        best := n
-      }
-    }
-    return best
-  }
-
-  /// Installs the configuration that the ring has chosen, and preserves the local one if it conflicts. A configuration is *imported* if it
-  /// was stored by an earlier release that kept no lineage. Two of these cannot be compared, and do not count as a conflict.
-  routine adopt(given: Configuration, foreign: bool) {
-    let before = configuration()
-    if foreign {
-      setAside()
-      store(given)
-    } else if given != before {
-      let untraced = before.imported == Some(revision()) and given.imported != None
-      let conflict = not untraced and not descends(given.lineage, revision())
-      if conflict { preserve(before) }
-      emit Superseded(old: revision(), new: given.lineage[0], preserved: before in discarded)
-      store(given)
-    }
-    for one in discarded { emit Discarded(configuration: one) }
-    if discarded != [] {
-      emit Announce(msg: ConflictReport(revisions: [d.lineage[0] for d in discarded]))
-    }
-    let now = correct(given, {})
-    let changed = if foreign then { r.name for r in before.cluster.cib.resources } else redefined(before, given)
-    emit Synchronized(cluster: effective(now), changed: changed)
-  }
-  routine preserve(loser: Configuration) { discarded := take([loser] + discarded, mostDiscarded) }
-
   /// Sends the pending requests on the new ring, and starts to accept requests.
   on Serving(quorate) {
     if phase == Syncing {
@@ -334,9 +308,10 @@ machine Replicator {
     served := true
     // The initial CIB gets this ring's id, so that it outranks the initial CIB of a node that joins later.
     if revision().ring.seq == 0 {
-      store(configuration() with { lineage: [Revision(ring: synced, epoch: 0)] })
+      store(foundingConfiguration() with { lineage: [Revision(ring: synced, epoch: 0)] })
     }
     storeCorrection()
+    reportRevision()
     emit InForce(ring: synced, revision: revision())
   }
 
@@ -373,7 +348,7 @@ machine Replicator {
       SetTicket(_, granted, _) where not granted => emit ApplyRequest(order, from: from)
       _ => if allowed { emit ApplyRequest(order, from: from) }
     }
-    if allowed { reportApplied(id, order, from) }
+    if allowed { reportWhenCommitted(RequestKey(ring: synced, asker: from, id: id), order) }
     when from == self and id in keys(pending) else "the request is from another node, or was withdrawn"
     pending[id].waiting := Some(replicas)
     if revision() != before { pending[id].revision := Some(revision()) }

@@ -29,3 +29,7 @@ fn extended(lineage: list<Revision>, revision: Revision): list<Revision> =
 fn descends(lineage: list<Revision>, ancestor: Revision): bool =
   ancestor.epoch == 0
     or lineage[0] != ancestor and exists r in lineage: r.ring == ancestor.ring and r.epoch >= ancestor.epoch
+
+/// A node's knowledge of its `revision` (see `cluster/replication/commits`). `committed` is the newest revision that it knows all members of
+/// a ring to have stored. `usedOn` is the sequence number of the last quorate ring that made or adopted `revision`.
+type CommitState = { revision: Revision, committed: Revision, usedOn: int }

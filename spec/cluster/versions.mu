@@ -28,6 +28,10 @@ const identityProtocol: int = 9
 const rolesProtocol: int = 10
 /// From this version on, a node stops the resources of a lost ticket if it cannot be fenced for them.
 const deadManProtocol: int = 10
+/// From this version on, an unacknowledged change is dropped once a quorate ring has done without it.
+const commitProtocol: int = 10
+/// From this version on, a cluster's first CIB gets all listed nodes, even with a dynamic nodelist.
+const foundingProtocol: int = 10
 /// The oldest version that shares the process group. The group's name in `cluster/stacks` ends in this number.
 const generation: int = 4
 

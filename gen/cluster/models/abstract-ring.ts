@@ -413,6 +413,8 @@ export const outdatedList: Topology = Topology$({
  */
 export function isRound(msg: CibWord): boolean {
   return msg.kind === 'Offers' ||
+    msg.kind === 'CommitOffer' ||
+    msg.kind === 'RevisionStored' ||
     msg.kind === 'Brings' ||
     msg.kind === 'Applied' ||
     msg.kind === 'Misses' ||
@@ -525,12 +527,12 @@ function reactOfRoom(name: string): Reaction<RoomWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:101 */
+/** spec/cluster/models/abstract-ring.mu:103 */
 function onHere(x: RoomWork, peer: NodeId): void {
   const { config, state } = x
   if (x.asked(18, has(state.off, peer))) {
     state.off = x.wrote(19, without(state.off, setOf<NodeId>([peer])))
-    state.boots = x.wrote(20, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '104:22')))
+    state.boots = x.wrote(20, put(state.boots, peer, int((get(state.boots, peer) ?? 0) + 1, '106:22')))
     x.emit(PoweredOn$({ kind: 'PoweredOn', machine: peer }))
   }
   x.send(Welcome$({ kind: 'Welcome', boots: get(state.boots, peer) ?? 0 }), peer)
@@ -563,7 +565,7 @@ function onHere(x: RoomWork, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:124 */
+/** spec/cluster/models/abstract-ring.mu:126 */
 function onGone(x: RoomWork, { peer }: Gone): void {
   const { state } = x
   state.dying = x.wrote(30, without(state.dying, setOf<NodeId>([peer])))
@@ -577,32 +579,32 @@ function onGone(x: RoomWork, { peer }: Gone): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:131 */
+/** spec/cluster/models/abstract-ring.mu:133 */
 function onPart(x: RoomWork, { alone }: Part): void {
   part(x, alone)
 }
 
-/** spec/cluster/models/abstract-ring.mu:132 */
+/** spec/cluster/models/abstract-ring.mu:134 */
 function onTear(x: RoomWork, { alone }: Tear): void {
   const { state } = x
   state.torn = x.wrote(35, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:133 */
+/** spec/cluster/models/abstract-ring.mu:135 */
 function onStraddle(x: RoomWork, { alone }: Straddle): void {
   const { state } = x
   state.torn = x.wrote(36, setOf<NodeId>([alone]))
   state.straddled = x.wrote(37, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:137 */
+/** spec/cluster/models/abstract-ring.mu:139 */
 function onOverhear(x: RoomWork, { alone }: Overhear): void {
   const { state } = x
   state.torn = x.wrote(38, setOf<NodeId>([alone]))
   state.overhears = x.wrote(39, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:141 */
+/** spec/cluster/models/abstract-ring.mu:143 */
 function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   const { state } = x
   if (x.asked(40, has(keysOf(state.rings), node))) {
@@ -610,24 +612,24 @@ function onLoseToken(x: RoomWork, { node }: LoseToken): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:144 */
+/** spec/cluster/models/abstract-ring.mu:146 */
 function onRenew(x: RoomWork, peer: NodeId): void {
   x.emit(LoseToken$({ kind: 'LoseToken', node: peer }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:145 */
+/** spec/cluster/models/abstract-ring.mu:147 */
 function onBootAlone(x: RoomWork): void {
   const { state } = x
   state.bootsAlone = x.wrote(41, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:146 */
+/** spec/cluster/models/abstract-ring.mu:148 */
 function onBootTogether(x: RoomWork): void {
   const { state } = x
   state.bootsTogether = x.wrote(42, true)
 }
 
-/** spec/cluster/models/abstract-ring.mu:147 */
+/** spec/cluster/models/abstract-ring.mu:149 */
 function onMend(x: RoomWork): void {
   const { state } = x
   // the network is not partitioned
@@ -635,14 +637,14 @@ function onMend(x: RoomWork): void {
     43,
     keysOf(state.rings).items.some(
       a => keysOf(state.rings).items.some(
-        b => !same(valueAt(state.rings, a, '148:38'), valueAt(state.rings, b, '148:50'))
+        b => !same(valueAt(state.rings, a, '150:38'), valueAt(state.rings, b, '150:50'))
       )
     ),
   )) return x.refuse(43)
   form(x, keysOf(state.rings))
 }
 
-/** spec/cluster/models/abstract-ring.mu:151 */
+/** spec/cluster/models/abstract-ring.mu:153 */
 function onKillAll(x: RoomWork): void {
   const { state } = x
   // one ring at a time
@@ -650,7 +652,7 @@ function onKillAll(x: RoomWork): void {
     44,
     keysOf(state.rings).items.every(
       a => keysOf(state.rings).items.every(
-        b => same(valueAt(state.rings, a, '152:38'), valueAt(state.rings, b, '152:50'))
+        b => same(valueAt(state.rings, a, '154:38'), valueAt(state.rings, b, '154:50'))
       )
     ),
   )) return x.refuse(44)
@@ -663,18 +665,18 @@ function onKillAll(x: RoomWork): void {
   state.carried = x.wrote(49, emptyMap<NodeId, List<CibWord>>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:161 */
+/** spec/cluster/models/abstract-ring.mu:163 */
 function onSwitch(x: RoomWork, { node }: Switch, peer: NodeId): void {
   switchOfRoom(x, node, setOf<NodeId>([peer]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:162 */
+/** spec/cluster/models/abstract-ring.mu:164 */
 function onUnplug(x: RoomWork, { node }: Unplug): void {
   x.emit(ContactLost$({ kind: 'ContactLost', machines: setOf<NodeId>([node]) }))
   switchOfRoom(x, node, emptySet<NodeId>())
 }
 
-/** spec/cluster/models/abstract-ring.mu:209 */
+/** spec/cluster/models/abstract-ring.mu:211 */
 function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   const { state } = x
   // the next ring has interrupted the synchronisation
@@ -693,7 +695,7 @@ function onReady(x: RoomWork, { ring }: Ready, peer: NodeId): void {
   state.carried = x.wrote(54, dropKeys(state.carried, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:223 */
+/** spec/cluster/models/abstract-ring.mu:225 */
 function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   const { state } = x
   if (!x.asked(55, has(keysOf(state.rings), peer))) return x.refuse(55) // its daemon is being killed
@@ -705,12 +707,12 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   state.rounds = x.wrote(58, put(state.rounds, peer, append(get(state.rounds, peer) ?? List.of<CibWord>(), msg)))
   let words: List<Said> = List.of<Said>()
   for (let turn = 0; x.asked(59, size(due(x, view)) !== 0); turn++) {
-    round(turn, 100, '232:5')
+    round(turn, 100, '234:5')
     const senders = due(x, view)
     words = concat(
       words,
       new List<Said>(
-        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '234:45'), 0, '234:45'), from: n })),
+        senders.items.map(n => Said$({ word: itemAt(valueAt(state.rounds, n, '236:45'), 0, '236:45'), from: n })),
       ),
     )
     state.rounds = x.wrote(
@@ -718,8 +720,8 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
       merge(
         dropKeys(state.rounds, senders),
         mapOf<NodeId, List<CibWord>>(
-          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '235:88')) > 1).map(
-            n2 => [n2, drop(valueAt(state.rounds, n2, '235:46'), 1)] as const
+          senders.items.filter(n2 => size(valueAt(state.rounds, n2, '237:88')) > 1).map(
+            n2 => [n2, drop(valueAt(state.rounds, n2, '237:46'), 1)] as const
           ),
         ),
       ),
@@ -729,7 +731,7 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   if (x.asked(62, state.overhears && subset(state.torn, without(view, setOf<NodeId>([peer]))))) {
     x.send(Ordered$({ kind: 'Ordered', words, transitional: false }), state.torn)
     x.send(Ordered$({ kind: 'Ordered', words, transitional: true }), without(view, state.torn))
-    part(x, min(state.torn, '241:12'))
+    part(x, min(state.torn, '243:12'))
     state.torn = x.wrote(63, emptySet<NodeId>())
     state.overhears = x.wrote(64, false)
   } else if (x.asked(65, has(state.torn, peer) && !state.overhears)) {
@@ -745,7 +747,7 @@ function onCarry(x: RoomWork, { word: msg }: Carry, peer: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:167 */
+/** spec/cluster/models/abstract-ring.mu:169 */
 function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): void {
   const { state } = x
   const pending = has(union(keysOf(state.switched), state.dying), node)
@@ -765,16 +767,16 @@ function switchOfRoom(x: RoomWork, node: NodeId, fencers: SortedSet<NodeId>): vo
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:179 */
+/** spec/cluster/models/abstract-ring.mu:181 */
 function powerOff(x: RoomWork, node: NodeId): void {
   const { state } = x
   state.off = x.wrote(5, union(state.off, setOf<NodeId>([node])))
   x.emit(PoweredOff$({ kind: 'PoweredOff', machine: node }))
-  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '182:28'), keysOf(state.rings)))
+  x.send(Switched$({ kind: 'Switched', node }), intersect(valueAt(state.switched, node, '184:28'), keysOf(state.rings)))
   state.switched = x.wrote(6, dropKeys(state.switched, setOf<NodeId>([node])))
 }
 
-/** spec/cluster/models/abstract-ring.mu:186 */
+/** spec/cluster/models/abstract-ring.mu:188 */
 function part(x: RoomWork, alone: NodeId): void {
   const { state } = x
   // the node shares a ring with no other node
@@ -784,7 +786,7 @@ function part(x: RoomWork, alone: NodeId): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/cluster/models/abstract-ring.mu:192 */
+/** spec/cluster/models/abstract-ring.mu:194 */
 function withoutOfRoom(x: RoomWork, node: NodeId): void {
   const { state } = x
   const others = without(peersOf(x, node), setOf<NodeId>([node]))
@@ -797,11 +799,11 @@ function withoutOfRoom(x: RoomWork, node: NodeId): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:200 */
+/** spec/cluster/models/abstract-ring.mu:202 */
 function form(x: RoomWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(13, int(state.highest + 1, '201:16'))
-  const ring = Ring$({ rep: min(view, '202:26'), seq: state.highest })
+  state.highest = x.wrote(13, int(state.highest + 1, '203:16'))
+  const ring = Ring$({ rep: min(view, '204:26'), seq: state.highest })
   x.send(Formed$({ kind: 'Formed', ring, members: view }), view)
   state.rings = x.wrote(14, merge(state.rings, mapOf<NodeId, Ring>(view.items.map(n => [n, ring] as const))))
   state.unready = x.wrote(15, union(state.unready, view))
@@ -811,17 +813,17 @@ function form(x: RoomWork, view: SortedSet<NodeId>): void {
   state.rounds = x.wrote(17, dropKeys(state.rounds, view))
 }
 
-/** spec/cluster/models/abstract-ring.mu:99 */
+/** spec/cluster/models/abstract-ring.mu:101 */
 function peersOf({ state }: RoomReading, node: NodeId): SortedSet<NodeId> {
   return setOf<NodeId>(
-    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '99:72'))).map(([n, r]) => n),
+    pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, node, '101:72'))).map(([n, r]) => n),
   )
 }
 
-/** spec/cluster/models/abstract-ring.mu:254 */
+/** spec/cluster/models/abstract-ring.mu:256 */
 function due({ state }: RoomReading, view: SortedSet<NodeId>): SortedSet<NodeId> {
   const free = setOf<NodeId>(
-    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '255:68'))).map(
+    pairs(keepKeys(state.rounds, view)).filter(([n, queue]) => !isRound(itemAt(queue, 0, '257:68'))).map(
       ([n, queue]) => n
     ),
   )
@@ -841,75 +843,75 @@ const settingsOfRoom: Settings<RoomConfig> = {
 }
 
 const sitesOfRoom: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 169, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
-  /* 1 */ { kind: 'if', file, line: 170, column: 8, text: 'node in keys(rings)' },
-  /* 2 */ { kind: 'if', file, line: 173, column: 15, text: 'node in present' },
-  /* 3 */ { kind: 'if', file, line: 174, column: 10, text: 'not pending' },
-  /* 4 */ { kind: 'if', file, line: 175, column: 15, text: 'not pending' },
-  /* 5 */ { kind: 'assign', file, line: 180, column: 5, text: 'off := off + { node }', field: 'off' },
-  /* 6 */ { kind: 'assign', file, line: 183, column: 5, text: 'switched := switched - { node }', field: 'switched' },
-  /* 7 */ { kind: 'when', file, line: 187, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
-  /* 8 */ { kind: 'assign', file, line: 194, column: 5, text: 'rings := rings - { node }', field: 'rings' },
-  /* 9 */ { kind: 'assign', file, line: 195, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
-  /* 10 */ { kind: 'assign', file, line: 196, column: 5, text: 'unready := unready - { node }', field: 'unready' },
-  /* 11 */ { kind: 'assign', file, line: 197, column: 5, text: 'carried := carried - { node }', field: 'carried' },
-  /* 12 */ { kind: 'if', file, line: 198, column: 8, text: 'others != {}' },
-  /* 13 */ { kind: 'assign', file, line: 201, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 14 */ { kind: 'assign', file, line: 204, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 15 */ { kind: 'assign', file, line: 205, column: 5, text: 'unready := unready + view', field: 'unready' },
-  /* 16 */ { kind: 'assign', file, line: 206, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
-  /* 17 */ { kind: 'assign', file, line: 207, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
-  /* 18 */ { kind: 'if', file, line: 102, column: 8, text: 'peer in off' },
-  /* 19 */ { kind: 'assign', file, line: 103, column: 7, text: 'off := off - { peer }', field: 'off' },
-  /* 20 */ { kind: 'assign', file, line: 104, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
-  /* 21 */ { kind: 'if', file, line: 108, column: 8, text: 'peer in config.outside' },
-  /* 22 */ { kind: 'assign', file, line: 109, column: 7, text: 'present := present + { peer }', field: 'present' },
-  /* 23 */ { kind: 'where', file, line: 110, column: 51, text: 'other in rings' },
-  /* 24 */ { kind: 'if', file, line: 112, column: 15, text: 'bootsAlone' },
-  /* 25 */ { kind: 'assign', file, line: 113, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
-  /* 26 */ { kind: 'if', file, line: 116, column: 15, text: 'bootsTogether' },
-  /* 27 */ { kind: 'assign', file, line: 117, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
-  /* 28 */ { kind: 'assign', file, line: 118, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
-  /* 29 */ { kind: 'assign', file, line: 121, column: 7, text: 'gathering := {}', field: 'gathering' },
-  /* 30 */ { kind: 'assign', file, line: 125, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
-  /* 31 */ { kind: 'assign', file, line: 126, column: 5, text: 'present := present - { peer }', field: 'present' },
-  /* 32 */ { kind: 'assign', file, line: 127, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
-  /* 33 */ { kind: 'if', file, line: 128, column: 8, text: 'peer in keys(switched)' },
-  /* 34 */ { kind: 'if', file, line: 129, column: 8, text: 'peer in keys(rings)' },
-  /* 35 */ { kind: 'assign', file, line: 132, column: 20, text: 'torn := { alone }', field: 'torn' },
-  /* 36 */ { kind: 'assign', file, line: 134, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 37 */ { kind: 'assign', file, line: 135, column: 5, text: 'straddled := true', field: 'straddled' },
-  /* 38 */ { kind: 'assign', file, line: 138, column: 5, text: 'torn := { alone }', field: 'torn' },
-  /* 39 */ { kind: 'assign', file, line: 139, column: 5, text: 'overhears := true', field: 'overhears' },
-  /* 40 */ { kind: 'if', file, line: 142, column: 8, text: 'node in keys(rings)' },
-  /* 41 */ { kind: 'assign', file, line: 145, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
-  /* 42 */ { kind: 'assign', file, line: 146, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
-  /* 43 */ { kind: 'when', file, line: 148, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
-  /* 44 */ { kind: 'when', file, line: 152, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
-  /* 45 */ { kind: 'assign', file, line: 155, column: 5, text: 'dying := keys(rings)', field: 'dying' },
-  /* 46 */ { kind: 'assign', file, line: 156, column: 5, text: 'rings := {}', field: 'rings' },
-  /* 47 */ { kind: 'assign', file, line: 157, column: 5, text: 'rounds := {}', field: 'rounds' },
-  /* 48 */ { kind: 'assign', file, line: 158, column: 5, text: 'unready := {}', field: 'unready' },
-  /* 49 */ { kind: 'assign', file, line: 159, column: 5, text: 'carried := {}', field: 'carried' },
-  /* 50 */ { kind: 'when', file, line: 210, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
-  /* 51 */ { kind: 'assign', file, line: 211, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
-  /* 52 */ { kind: 'when', file, line: 213, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
-  /* 53 */ { kind: 'if', file, line: 219, column: 8, text: 'words != []' },
-  /* 54 */ { kind: 'assign', file, line: 220, column: 5, text: 'carried := carried - view', field: 'carried' },
-  /* 55 */ { kind: 'when', file, line: 224, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
-  /* 56 */ { kind: 'if', file, line: 225, column: 8, text: 'peer in unready' },
-  /* 57 */ { kind: 'assign', file, line: 226, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
-  /* 58 */ { kind: 'assign', file, line: 230, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
-  /* 59 */ { kind: 'while', file, line: 232, column: 11, text: 'due(view) != {}' },
-  /* 60 */ { kind: 'assign', file, line: 235, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
-  /* 61 */ { kind: 'when', file, line: 237, column: 10, text: 'words != []', reason: 'the round is not complete' },
-  /* 62 */ { kind: 'if', file, line: 238, column: 8, text: 'overhears and torn subset view - { peer }' },
-  /* 63 */ { kind: 'assign', file, line: 242, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 64 */ { kind: 'assign', file, line: 243, column: 7, text: 'overhears := false', field: 'overhears' },
-  /* 65 */ { kind: 'if', file, line: 244, column: 15, text: 'peer in torn and not overhears' },
-  /* 66 */ { kind: 'if', file, line: 246, column: 10, text: 'straddled' },
-  /* 67 */ { kind: 'assign', file, line: 247, column: 7, text: 'torn := {}', field: 'torn' },
-  /* 68 */ { kind: 'assign', file, line: 248, column: 7, text: 'straddled := false', field: 'straddled' },
+  /* 0 */ { kind: 'assign', file, line: 171, column: 5, text: 'switched[node] := (get(switched, node) ?? {}) + fencers', field: 'switched' },
+  /* 1 */ { kind: 'if', file, line: 172, column: 8, text: 'node in keys(rings)' },
+  /* 2 */ { kind: 'if', file, line: 175, column: 15, text: 'node in present' },
+  /* 3 */ { kind: 'if', file, line: 176, column: 10, text: 'not pending' },
+  /* 4 */ { kind: 'if', file, line: 177, column: 15, text: 'not pending' },
+  /* 5 */ { kind: 'assign', file, line: 182, column: 5, text: 'off := off + { node }', field: 'off' },
+  /* 6 */ { kind: 'assign', file, line: 185, column: 5, text: 'switched := switched - { node }', field: 'switched' },
+  /* 7 */ { kind: 'when', file, line: 189, column: 10, text: 'alone in keys(rings) and size(peersOf(alone)) > 1', reason: 'the node shares a ring with no other node' },
+  /* 8 */ { kind: 'assign', file, line: 196, column: 5, text: 'rings := rings - { node }', field: 'rings' },
+  /* 9 */ { kind: 'assign', file, line: 197, column: 5, text: 'rounds := rounds - { node }', field: 'rounds' },
+  /* 10 */ { kind: 'assign', file, line: 198, column: 5, text: 'unready := unready - { node }', field: 'unready' },
+  /* 11 */ { kind: 'assign', file, line: 199, column: 5, text: 'carried := carried - { node }', field: 'carried' },
+  /* 12 */ { kind: 'if', file, line: 200, column: 8, text: 'others != {}' },
+  /* 13 */ { kind: 'assign', file, line: 203, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 14 */ { kind: 'assign', file, line: 206, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 15 */ { kind: 'assign', file, line: 207, column: 5, text: 'unready := unready + view', field: 'unready' },
+  /* 16 */ { kind: 'assign', file, line: 208, column: 37, text: 'carried[n] := (get(carried, n) ?? []) + queue', field: 'carried' },
+  /* 17 */ { kind: 'assign', file, line: 209, column: 5, text: 'rounds := rounds - view', field: 'rounds' },
+  /* 18 */ { kind: 'if', file, line: 104, column: 8, text: 'peer in off' },
+  /* 19 */ { kind: 'assign', file, line: 105, column: 7, text: 'off := off - { peer }', field: 'off' },
+  /* 20 */ { kind: 'assign', file, line: 106, column: 7, text: 'boots[peer] := (get(boots, peer) ?? 0) + 1', field: 'boots' },
+  /* 21 */ { kind: 'if', file, line: 110, column: 8, text: 'peer in config.outside' },
+  /* 22 */ { kind: 'assign', file, line: 111, column: 7, text: 'present := present + { peer }', field: 'present' },
+  /* 23 */ { kind: 'where', file, line: 112, column: 51, text: 'other in rings' },
+  /* 24 */ { kind: 'if', file, line: 114, column: 15, text: 'bootsAlone' },
+  /* 25 */ { kind: 'assign', file, line: 115, column: 7, text: 'bootsAlone := false', field: 'bootsAlone' },
+  /* 26 */ { kind: 'if', file, line: 118, column: 15, text: 'bootsTogether' },
+  /* 27 */ { kind: 'assign', file, line: 119, column: 7, text: 'bootsTogether := false', field: 'bootsTogether' },
+  /* 28 */ { kind: 'assign', file, line: 120, column: 7, text: 'gathering := gathering + { peer }', field: 'gathering' },
+  /* 29 */ { kind: 'assign', file, line: 123, column: 7, text: 'gathering := {}', field: 'gathering' },
+  /* 30 */ { kind: 'assign', file, line: 127, column: 5, text: 'dying := dying - { peer }', field: 'dying' },
+  /* 31 */ { kind: 'assign', file, line: 128, column: 5, text: 'present := present - { peer }', field: 'present' },
+  /* 32 */ { kind: 'assign', file, line: 129, column: 5, text: 'gathering := gathering - { peer }', field: 'gathering' },
+  /* 33 */ { kind: 'if', file, line: 130, column: 8, text: 'peer in keys(switched)' },
+  /* 34 */ { kind: 'if', file, line: 131, column: 8, text: 'peer in keys(rings)' },
+  /* 35 */ { kind: 'assign', file, line: 134, column: 20, text: 'torn := { alone }', field: 'torn' },
+  /* 36 */ { kind: 'assign', file, line: 136, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 37 */ { kind: 'assign', file, line: 137, column: 5, text: 'straddled := true', field: 'straddled' },
+  /* 38 */ { kind: 'assign', file, line: 140, column: 5, text: 'torn := { alone }', field: 'torn' },
+  /* 39 */ { kind: 'assign', file, line: 141, column: 5, text: 'overhears := true', field: 'overhears' },
+  /* 40 */ { kind: 'if', file, line: 144, column: 8, text: 'node in keys(rings)' },
+  /* 41 */ { kind: 'assign', file, line: 147, column: 18, text: 'bootsAlone := true', field: 'bootsAlone' },
+  /* 42 */ { kind: 'assign', file, line: 148, column: 21, text: 'bootsTogether := true', field: 'bootsTogether' },
+  /* 43 */ { kind: 'when', file, line: 150, column: 10, text: 'exists a, b in keys(rings): rings[a] != rings[b]', reason: 'the network is not partitioned' },
+  /* 44 */ { kind: 'when', file, line: 154, column: 10, text: 'forall a, b in keys(rings): rings[a] == rings[b]', reason: 'one ring at a time' },
+  /* 45 */ { kind: 'assign', file, line: 157, column: 5, text: 'dying := keys(rings)', field: 'dying' },
+  /* 46 */ { kind: 'assign', file, line: 158, column: 5, text: 'rings := {}', field: 'rings' },
+  /* 47 */ { kind: 'assign', file, line: 159, column: 5, text: 'rounds := {}', field: 'rounds' },
+  /* 48 */ { kind: 'assign', file, line: 160, column: 5, text: 'unready := {}', field: 'unready' },
+  /* 49 */ { kind: 'assign', file, line: 161, column: 5, text: 'carried := {}', field: 'carried' },
+  /* 50 */ { kind: 'when', file, line: 212, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the next ring has interrupted the synchronisation' },
+  /* 51 */ { kind: 'assign', file, line: 213, column: 5, text: 'unready := unready - { peer }', field: 'unready' },
+  /* 52 */ { kind: 'when', file, line: 215, column: 10, text: 'not unready meets view', reason: 'other members are not ready' },
+  /* 53 */ { kind: 'if', file, line: 221, column: 8, text: 'words != []' },
+  /* 54 */ { kind: 'assign', file, line: 222, column: 5, text: 'carried := carried - view', field: 'carried' },
+  /* 55 */ { kind: 'when', file, line: 226, column: 10, text: 'peer in keys(rings)', reason: 'its daemon is being killed' },
+  /* 56 */ { kind: 'if', file, line: 227, column: 8, text: 'peer in unready' },
+  /* 57 */ { kind: 'assign', file, line: 228, column: 7, text: 'carried[peer] := append(get(carried, peer) ?? [], msg)', field: 'carried' },
+  /* 58 */ { kind: 'assign', file, line: 232, column: 5, text: 'rounds[peer] := append(get(rounds, peer) ?? [], msg)', field: 'rounds' },
+  /* 59 */ { kind: 'while', file, line: 234, column: 11, text: 'due(view) != {}' },
+  /* 60 */ { kind: 'assign', file, line: 237, column: 7, text: 'rounds := rounds - senders + { n: drop(rounds[n], 1) for n in senders where size(rounds[n]) > 1 }', field: 'rounds' },
+  /* 61 */ { kind: 'when', file, line: 239, column: 10, text: 'words != []', reason: 'the round is not complete' },
+  /* 62 */ { kind: 'if', file, line: 240, column: 8, text: 'overhears and torn subset view - { peer }' },
+  /* 63 */ { kind: 'assign', file, line: 244, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 64 */ { kind: 'assign', file, line: 245, column: 7, text: 'overhears := false', field: 'overhears' },
+  /* 65 */ { kind: 'if', file, line: 246, column: 15, text: 'peer in torn and not overhears' },
+  /* 66 */ { kind: 'if', file, line: 248, column: 10, text: 'straddled' },
+  /* 67 */ { kind: 'assign', file, line: 249, column: 7, text: 'torn := {}', field: 'torn' },
+  /* 68 */ { kind: 'assign', file, line: 250, column: 7, text: 'straddled := false', field: 'straddled' },
 ]
 
 const rulesOfRoom: Rules<RoomConfig, RoomState> = {
@@ -950,7 +952,7 @@ const rulesOfRoom: Rules<RoomConfig, RoomState> = {
 
 /**
  * Forms rings, orders their messages, and holds the power switches of all machines.
- * (spec/cluster/models/abstract-ring.mu:66)
+ * (spec/cluster/models/abstract-ring.mu:68)
  */
 export const Room: Machine<RoomConfig, RoomState, {
   hears: Gone | Part | Tear | Straddle | Overhear | LoseToken | BootAlone | BootTogether | Mend | KillAll | Unplug,
@@ -960,7 +962,7 @@ export const Room: Machine<RoomConfig, RoomState, {
   kind: 'machine',
   name: 'Room',
   module: 'cluster/models/abstract-ring',
-  hash: 'd8ebee62e0e53a411777a7f9253886d9e5cef7450c07bdfa87927e2332e1382e',
+  hash: '25197a8dc56a85fd748c6874205d3775ca20f288299b705a4f3d9192be754634',
   config: settingsOfRoom.fields,
   phases: [],
   state: rulesOfRoom.state,
@@ -1068,7 +1070,7 @@ function reactOfRoomPort(name: string): Reaction<RoomPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/abstract-ring.mu:289 */
+/** spec/cluster/models/abstract-ring.mu:291 */
 function onStart(x: RoomPortWork): void {
   const { config } = x
   if (x.asked(1, config.joinsAtStart)) {
@@ -1076,32 +1078,32 @@ function onStart(x: RoomPortWork): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:292 */
+/** spec/cluster/models/abstract-ring.mu:294 */
 function onJoinRing(x: RoomPortWork): void {
   const { config } = x
   x.send(Here$({ kind: 'Here' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:293 */
+/** spec/cluster/models/abstract-ring.mu:295 */
 function onRenewRing(x: RoomPortWork): void {
   const { config } = x
   x.send(Renew$({ kind: 'Renew' }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:294 */
+/** spec/cluster/models/abstract-ring.mu:296 */
 function onWelcome(x: RoomPortWork, { boots }: Welcome): void {
   const { state } = x
   state.welcomed = x.wrote(2, true)
   x.emit(Booted$({ kind: 'Booted', boots }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:298 */
+/** spec/cluster/models/abstract-ring.mu:300 */
 function onAnnounce(x: RoomPortWork, { word: msg }: Announce): void {
   const { config } = x
   x.send(Carry$({ kind: 'Carry', word: msg }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:299 */
+/** spec/cluster/models/abstract-ring.mu:301 */
 function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   const { self, state } = x
   if (!x.asked(3, state.welcomed)) return x.refuse(3) // the input is for an earlier incarnation
@@ -1113,7 +1115,7 @@ function onOrdered(x: RoomPortWork, { words, transitional }: Ordered): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:304 */
+/** spec/cluster/models/abstract-ring.mu:306 */
 function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   const { config, self, state } = x
   if (!x.asked(5, state.welcomed)) return x.refuse(5) // the input is for an earlier incarnation
@@ -1126,7 +1128,7 @@ function onFormed(x: RoomPortWork, { ring, members }: Formed): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:312 */
+/** spec/cluster/models/abstract-ring.mu:314 */
 function onSynced(x: RoomPortWork, { members }: Synced): void {
   const { config, state } = x
   if (!x.asked(8, state.welcomed)) return x.refuse(8) // the input is for an earlier incarnation
@@ -1138,18 +1140,18 @@ function onSynced(x: RoomPortWork, { members }: Synced): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '321:17') - 1, '321:17'),
+    expected: int(int(2 * config.quorum, '323:17') - 1, '323:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring: state.current }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:326 */
+/** spec/cluster/models/abstract-ring.mu:328 */
 function onSurvey(x: RoomPortWork, { node }: Survey): void {
   const { config } = x
   x.emit(Surveyed$({ kind: 'Surveyed', node, topology: config.topology }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:327 */
+/** spec/cluster/models/abstract-ring.mu:329 */
 function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   const { config, self } = x
   if (x.asked(10, device === 'switch' && action !== 'on' && !has(config.unwired, self))) {
@@ -1171,13 +1173,13 @@ function onShoot(x: RoomPortWork, { device, node, action }: Shoot): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:340 */
+/** spec/cluster/models/abstract-ring.mu:342 */
 function onSwitches(x: RoomPortWork, { node }: Switches): void {
   const { config } = x
   x.send(Switch$({ kind: 'Switch', node }), config.room)
 }
 
-/** spec/cluster/models/abstract-ring.mu:341 */
+/** spec/cluster/models/abstract-ring.mu:343 */
 function onSwitched(x: RoomPortWork, { node }: Switched): void {
   const { config, state } = x
   if (!x.asked(13, state.welcomed)) return x.refuse(13) // the input is for an earlier incarnation
@@ -1188,17 +1190,17 @@ function onSwitched(x: RoomPortWork, { node }: Switched): void {
   }
 }
 
-/** spec/cluster/models/abstract-ring.mu:349 */
+/** spec/cluster/models/abstract-ring.mu:351 */
 function onTells(x: RoomPortWork, { node }: Tells): void {
   x.emit(Shot$({ kind: 'Shot', device: 'switch', node, done: true, inconclusive: false }))
 }
 
-/** spec/cluster/models/abstract-ring.mu:351 */
+/** spec/cluster/models/abstract-ring.mu:353 */
 function onKillDaemon(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:352 */
+/** spec/cluster/models/abstract-ring.mu:354 */
 function onKill(x: RoomPortWork): void {
   const { self, state } = x
   if (x.asked(15, state.welcomed)) {
@@ -1207,12 +1209,12 @@ function onKill(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:356 */
+/** spec/cluster/models/abstract-ring.mu:358 */
 function onReleased(x: RoomPortWork): void {
   end(x)
 }
 
-/** spec/cluster/models/abstract-ring.mu:357 */
+/** spec/cluster/models/abstract-ring.mu:359 */
 function end(x: RoomPortWork): void {
   const { state } = x
   if (!x.asked(0, state.welcomed)) return // the input is for an earlier incarnation
@@ -1246,22 +1248,22 @@ const settingsOfRoomPort: Settings<RoomPortConfig> = {
 }
 
 const sitesOfRoomPort: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 358, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 1 */ { kind: 'if', file, line: 290, column: 8, text: 'config.joinsAtStart' },
-  /* 2 */ { kind: 'assign', file, line: 295, column: 5, text: 'welcomed := true', field: 'welcomed' },
-  /* 3 */ { kind: 'when', file, line: 300, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 4 */ { kind: 'if', file, line: 301, column: 8, text: 'transitional' },
-  /* 5 */ { kind: 'when', file, line: 305, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 6 */ { kind: 'assign', file, line: 307, column: 5, text: 'current := ring', field: 'current' },
-  /* 7 */ { kind: 'if', file, line: 310, column: 8, text: 'ring.seq == 1' },
-  /* 8 */ { kind: 'when', file, line: 313, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 9 */ { kind: 'assign', file, line: 315, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
-  /* 10 */ { kind: 'if', file, line: 328, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
-  /* 11 */ { kind: 'if', file, line: 329, column: 10, text: 'config.lagging' },
-  /* 12 */ { kind: 'if', file, line: 330, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
-  /* 13 */ { kind: 'when', file, line: 342, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
-  /* 14 */ { kind: 'if', file, line: 343, column: 8, text: 'config.slow' },
-  /* 15 */ { kind: 'if', file, line: 353, column: 8, text: 'welcomed' },
+  /* 0 */ { kind: 'when', file, line: 360, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 1 */ { kind: 'if', file, line: 292, column: 8, text: 'config.joinsAtStart' },
+  /* 2 */ { kind: 'assign', file, line: 297, column: 5, text: 'welcomed := true', field: 'welcomed' },
+  /* 3 */ { kind: 'when', file, line: 302, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 4 */ { kind: 'if', file, line: 303, column: 8, text: 'transitional' },
+  /* 5 */ { kind: 'when', file, line: 307, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 6 */ { kind: 'assign', file, line: 309, column: 5, text: 'current := ring', field: 'current' },
+  /* 7 */ { kind: 'if', file, line: 312, column: 8, text: 'ring.seq == 1' },
+  /* 8 */ { kind: 'when', file, line: 315, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 9 */ { kind: 'assign', file, line: 317, column: 5, text: 'complete := complete or votes >= config.all', field: 'complete' },
+  /* 10 */ { kind: 'if', file, line: 330, column: 8, text: 'device == "switch" and action != "on" and self not in config.unwired' },
+  /* 11 */ { kind: 'if', file, line: 331, column: 10, text: 'config.lagging' },
+  /* 12 */ { kind: 'if', file, line: 332, column: 15, text: 'device == "switch" and action == "on" and config.unfences' },
+  /* 13 */ { kind: 'when', file, line: 344, column: 10, text: 'welcomed', reason: 'the input is for an earlier incarnation' },
+  /* 14 */ { kind: 'if', file, line: 345, column: 8, text: 'config.slow' },
+  /* 15 */ { kind: 'if', file, line: 355, column: 8, text: 'welcomed' },
 ]
 
 const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
@@ -1275,7 +1277,7 @@ const rulesOfRoomPort: Rules<RoomPortConfig, RoomPortState> = {
   draft: (before, write) => produce<RoomPortState, Open<RoomPortState>>(before, write),
 }
 
-/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:261) */
+/** A node's end of the ring, and its fence devices. (spec/cluster/models/abstract-ring.mu:263) */
 export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   hears: JoinRing | RenewRing | Announce | Survey | Shoot | Kill | Released,
   emits: Dark
@@ -1294,7 +1296,7 @@ export const RoomPort: Machine<RoomPortConfig, RoomPortState, {
   kind: 'machine',
   name: 'RoomPort',
   module: 'cluster/models/abstract-ring',
-  hash: '103941988651a47ce2600afb0b40bb49c99c4d9bc32a5940204b1b343001c034',
+  hash: '3852727eeb3b33e761ec7a815587bd40155a9bcfa4a24418869dce4547a2d57c',
   config: settingsOfRoomPort.fields,
   phases: [],
   state: rulesOfRoomPort.state,

@@ -249,7 +249,7 @@ export const Forecaster: Machine<ForecasterConfig, ForecasterState, {
   kind: 'machine',
   name: 'Forecaster',
   module: 'cluster/models/dry-run',
-  hash: '5125b56de7f966c8d72b407dc51cd56a16812d5b41452ae30fb0a9feb7cbc387',
+  hash: '03632c75ada257c86c034dfb669750857c5d9dacf9d780a144e80a5552feac90',
   config: settings.fields,
   phases: [],
   state: rules.state,

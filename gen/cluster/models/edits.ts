@@ -253,7 +253,7 @@ export const Writer: Machine<WriterConfig, WriterState, {
   kind: 'machine',
   name: 'Writer',
   module: 'cluster/models/edits',
-  hash: '8acb662a702d4609f995d30c0d3a6d5d56dd4146a1a0bc1176e54601456b9e69',
+  hash: 'b671739db51bbf28b203b67db58a65933500f98a1431cdde2234db99bb0e27a0',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -3,7 +3,21 @@
 import { produce } from 'immer'
 import { match } from 'ts-pattern'
 import type { Machine, Named, NodeId, Site } from '../../../src/core/machine.ts'
-import { alter, emptyMap, emptySet, has, pairs, put, size, union, without } from '../../../src/core/ops.ts'
+import {
+  alter,
+  append,
+  drop,
+  emptyMap,
+  emptySet,
+  has,
+  intersect,
+  pairs,
+  put,
+  size,
+  union,
+  without,
+} from '../../../src/core/ops.ts'
+import { partialOps } from '../../../src/core/partial.ts'
 import { quickStep } from '../../../src/core/quick.ts'
 import {
   type Reaction,
@@ -43,6 +57,7 @@ import {
   type Announced,
   AnnouncedShape,
   type CibWord,
+  CibWordShape,
   type FencingOrdered,
   FencingOrderedShape,
   type Order,
@@ -59,6 +74,7 @@ import { type Regular, RegularShape } from '../../totem/types.ts'
 /** The fencers of three members switch the two devices of node 4 off and on, while the ring splits and merges. */
 
 const file = 'spec/cluster/models/fence-consent.mu'
+const { int, itemAt } = partialOps(file)
 
 /**
  * Environment inputs. `Demand`: the members of this node's ring receive a request. `Bar`: this node may not use these devices.
@@ -69,8 +85,28 @@ export type Demand = Rec & { readonly kind: 'Demand'; readonly action: string }
 /** spec/cluster/models/fence-consent.mu:14 */
 export type Bar = Rec & { readonly kind: 'Bar'; readonly left: boolean; readonly right: boolean }
 
-/** A device has acted. (spec/cluster/models/fence-consent.mu:16) */
-export type Acted = Rec & { readonly kind: 'Acted'; readonly device: string; readonly action: string }
+/**
+ * A device has acted. The daemon that made an `orphaned` call has been killed since.
+ * (spec/cluster/models/fence-consent.mu:16)
+ */
+export type Acted = Rec & {
+  readonly kind: 'Acted'
+  readonly device: string
+  readonly action: string
+  readonly orphaned: boolean
+}
+
+/**
+ * This node's multicasts queue up from now on. They leave one by one at any later time, on whichever ring the node is then.
+ * (spec/cluster/models/fence-consent.mu:18)
+ */
+export type HoldMulticasts = Rec & { readonly kind: 'HoldMulticasts' }
+
+/**
+ * The controller takes the target for fenced. It ignores a result that precedes its sender's report.
+ * (spec/cluster/models/fence-consent.mu:20)
+ */
+export type FencingAccepted = Rec & { readonly kind: 'FencingAccepted' }
 
 export const DemandShape: RecordShape = {
   kind: 'record',
@@ -90,9 +126,18 @@ export const ActedShape: RecordShape = {
   kind: 'record',
   name: 'Acted',
   tag: true,
-  fields: [{ name: 'device', shape: { kind: 'text' } }, { name: 'action', shape: { kind: 'text' } }],
+  fields: [
+    { name: 'device', shape: { kind: 'text' } },
+    { name: 'action', shape: { kind: 'text' } },
+    { name: 'orphaned', shape: { kind: 'bool' } },
+  ],
 }
 
+export const HoldMulticastsShape: RecordShape = { kind: 'record', name: 'HoldMulticasts', tag: true, fields: [] }
+
+export const FencingAcceptedShape: RecordShape = { kind: 'record', name: 'FencingAccepted', tag: true, fields: [] }
+
+const sends$ = maker<Named>('kind')
 const acts$ = maker<Acts>('kind', 'device', 'action')
 const ProtocolAgreed$ = maker<ProtocolAgreed>('kind', 'protocol')
 const HasQuorum$ = maker<CibWord>('kind', 'now')
@@ -100,6 +145,7 @@ const Announce$ = maker<Announce>('kind', 'word')
 const Fence$ = maker<Order>('kind', 'node', 'action')
 const Asked$ = maker<CibWord>('kind', 'id', 'order', 'base')
 const CastWord$ = maker<CastWord>('kind', 'payload')
+const FencingAccepted$ = maker<FencingAccepted>('kind')
 const Serving$ = maker<Serving>('kind', 'quorate')
 const Request$ = maker<Request>(
   'name',
@@ -118,7 +164,7 @@ const Announced$ = maker<Announced>('kind', 'word', 'from')
 const Level$ = maker<Level>('index', 'selector', 'byName', 'devices')
 const Topology$ = maker<Topology>('levels', 'devices')
 const Surveyed$ = maker<Surveyed>('kind', 'node', 'topology')
-const Acted$ = maker<Acted>('kind', 'device', 'action')
+const Acted$ = maker<Acted>('kind', 'device', 'action', 'orphaned')
 const Shot$ = maker<Shot>('kind', 'device', 'node', 'done', 'inconclusive')
 
 export interface FencerHostConfig {
@@ -133,12 +179,18 @@ export interface FencerHostState {
   readonly unreported: SortedSet<NodeId>
   readonly unusable: SortedSet<string>
   readonly demanded: boolean
+  readonly holding: boolean
+  readonly held: List<CibWord>
+  /** The number of held messages that are from earlier rings. */
+  readonly outdated: number
   readonly armed: SortedSet<Named>
 }
 
 type FencerHostGiven = Given<FencerHostConfig>
 type FencerHostReading = Reading<FencerHostConfig, FencerHostState>
 type FencerHostWork = Work<FencerHostConfig, FencerHostState>
+
+const sends: Named = sends$({ kind: 'sends' })
 
 type Acts = Rec & { readonly kind: 'acts'; readonly device: string; readonly action: string }
 const acts = (device: string, action: string): Acts => acts$({ kind: 'acts', device, action })
@@ -150,6 +202,9 @@ function freshOfFencerHost(): FencerHostState {
     unreported: emptySet<NodeId>(),
     unusable: emptySet<string>(),
     demanded: false,
+    holding: false,
+    held: List.of<CibWord>(),
+    outdated: 0,
     armed: emptySet(),
   }
 }
@@ -161,6 +216,9 @@ function copyOfFencerHost(state: FencerHostState): Open<FencerHostState> {
     unreported: state.unreported,
     unusable: state.unusable,
     demanded: state.demanded,
+    holding: state.holding,
+    held: state.held,
+    outdated: state.outdated,
     armed: state.armed,
   }
 }
@@ -172,7 +230,9 @@ function reactOfFencerHost(name: string): Reaction<FencerHostWork> {
     .with('Bar', () => (x, { body }) => onBar(x, body as Bar))
     .with('Regular', () => (x, { body }) => onRegular(x, body as Regular))
     .with('Demand', () => (x, { body }) => onDemand(x, body as Demand))
+    .with('HoldMulticasts', () => x => onHoldMulticasts(x))
     .with('Announce', () => (x, { body }) => onAnnounce(x, body as Announce))
+    .with('sends', () => x => onSends(x))
     .with('GotWord', () => (x, { body }) => onGotWord(x, body as GotWord))
     .with('Survey', () => (x, { body }) => onSurvey(x, body as Survey))
     .with('Shoot', () => (x, { body }) => onShoot(x, body as Shoot))
@@ -180,7 +240,7 @@ function reactOfFencerHost(name: string): Reaction<FencerHostWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:34 */
+/** spec/cluster/models/fence-consent.mu:43 */
 function onBar(x: FencerHostWork, { left, right }: Bar): void {
   const { state } = x
   if (!x.asked(0, !state.demanded)) return x.refuse(0) // the bans are fixed
@@ -194,44 +254,88 @@ function onBar(x: FencerHostWork, { left, right }: Bar): void {
   )
 }
 
-/** spec/cluster/models/fence-consent.mu:38 */
+/** spec/cluster/models/fence-consent.mu:47 */
 function onRegular(x: FencerHostWork, { members }: Regular): void {
   const { state } = x
   state.view = x.wrote(2, members)
   state.unreported = x.wrote(3, members)
+  state.outdated = x.wrote(4, size(state.held))
   x.emit(ProtocolAgreed$({ kind: 'ProtocolAgreed', protocol: protocolVersion }))
   x.emit(Announce$({ kind: 'Announce', word: HasQuorum$({ kind: 'HasQuorum', now: size(state.view) > 1 }) }))
 }
 
-/** spec/cluster/models/fence-consent.mu:44 */
+/** spec/cluster/models/fence-consent.mu:54 */
 function onDemand(x: FencerHostWork, { action }: Demand): void {
   const { config, state } = x
-  if (!x.asked(4, size(state.view) > 1)) return x.refuse(4) // a request needs quorum
+  // a request needs quorum, and the reports of all members
+  if (!x.asked(5, size(state.view) > 1 && size(state.unreported) === 0)) return x.refuse(5)
   x.emit(Announce$({
     kind: 'Announce',
     word: Asked$({ kind: 'Asked', id: 0, order: Fence$({ kind: 'Fence', node: config.target, action }), base: 0 }),
   }))
 }
 
-/** spec/cluster/models/fence-consent.mu:48 */
-function onAnnounce(x: FencerHostWork, { word: msg }: Announce): void {
-  x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
+/** spec/cluster/models/fence-consent.mu:58 */
+function onHoldMulticasts(x: FencerHostWork): void {
+  const { state } = x
+  state.holding = x.wrote(6, true)
 }
 
-/** spec/cluster/models/fence-consent.mu:49 */
+/** spec/cluster/models/fence-consent.mu:59 */
+function onAnnounce(x: FencerHostWork, { word: msg }: Announce): void {
+  const { state } = x
+  if (x.asked(7, state.holding)) {
+    state.held = x.wrote(8, append(state.held, msg))
+    x.arm(sends, 1000)
+  } else {
+    x.emit(CastWord$({ kind: 'CastWord', payload: msg }))
+  }
+}
+
+/**
+ * The controller recognises the reports and requests of an earlier ring, so they are dropped here.
+ * (spec/cluster/models/fence-consent.mu:68)
+ */
+function onSends(x: FencerHostWork): void {
+  const { state } = x
+  const isStale = state.outdated > 0 &&
+    (itemAt(state.held, 0, '69:37').kind === 'HasQuorum' || itemAt(state.held, 0, '69:64').kind === 'Asked')
+  if (x.asked(9, !isStale)) {
+    x.emit(CastWord$({ kind: 'CastWord', payload: itemAt(state.held, 0, '70:53') }))
+  }
+  state.held = x.wrote(10, drop(state.held, 1))
+  state.outdated = x.wrote(11, Math.max(0, int(state.outdated - 1, '72:24')))
+  if (x.asked(12, size(state.held) !== 0)) {
+    x.arm(sends, 1000)
+  }
+}
+
+/** spec/cluster/models/fence-consent.mu:75 */
 function onGotWord(x: FencerHostWork, { payload, from: from2 }: GotWord): void {
   const { state } = x
+  matched: {
+    if (payload.kind === 'Fenced') {
+      const { done: done2 } = payload
+      if (x.asked(13, done2 && !has(state.unreported, from2))) {
+        x.emit(FencingAccepted$({ kind: 'FencingAccepted' }))
+        break matched
+      }
+    }
+    {
+      break matched
+    }
+  }
   if (payload.kind === 'HasQuorum') {
     const { now } = payload
-    state.unreported = x.wrote(5, without(state.unreported, setOf<NodeId>([from2])))
-    if (x.asked(6, size(state.unreported) === 0)) {
+    state.unreported = x.wrote(14, without(state.unreported, setOf<NodeId>([from2])))
+    if (x.asked(15, size(state.unreported) === 0)) {
       x.emit(Serving$({ kind: 'Serving', quorate: now }))
     }
   } else if (payload.kind === 'Asked') {
     const { order } = payload
     if (order.kind === 'Fence') {
       const { node, action } = order
-      state.demanded = x.wrote(7, true)
+      state.demanded = x.wrote(16, true)
       const request = Request$({
         name: 'd',
         action,
@@ -251,7 +355,7 @@ function onGotWord(x: FencerHostWork, { payload, from: from2 }: GotWord): void {
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:64 */
+/** spec/cluster/models/fence-consent.mu:91 */
 function onSurvey(x: FencerHostWork, { node }: Survey): void {
   const { config } = x
   const right = alter(working, { name: 'right', automatic: config.fabric })
@@ -266,15 +370,15 @@ function onSurvey(x: FencerHostWork, { node }: Survey): void {
   }))
 }
 
-/** spec/cluster/models/fence-consent.mu:75 */
+/** spec/cluster/models/fence-consent.mu:102 */
 function onShoot(x: FencerHostWork, { device, action }: Shoot): void {
   x.arm(acts(device, action), 1000)
 }
 
-/** spec/cluster/models/fence-consent.mu:76 */
+/** spec/cluster/models/fence-consent.mu:103 */
 function onActs(x: FencerHostWork, { device, action }: Acts): void {
   const { config } = x
-  x.emit(Acted$({ kind: 'Acted', device, action }))
+  x.emit(Acted$({ kind: 'Acted', device, action, orphaned: false }))
   x.emit(Shot$({ kind: 'Shot', device, node: config.target, done: true, inconclusive: false }))
 }
 
@@ -293,14 +397,23 @@ const settingsOfFencerHost: Settings<FencerHostConfig> = {
 }
 
 const sitesOfFencerHost: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 35, column: 10, text: 'not demanded', reason: 'the bans are fixed' },
-  /* 1 */ { kind: 'assign', file, line: 36, column: 5, text: 'unusable := { d for d, barred in { "left": left, "right": right } where barred }', field: 'unusable' },
-  /* 2 */ { kind: 'assign', file, line: 39, column: 5, text: 'view := members', field: 'view' },
-  /* 3 */ { kind: 'assign', file, line: 40, column: 5, text: 'unreported := members', field: 'unreported' },
-  /* 4 */ { kind: 'when', file, line: 45, column: 10, text: 'size(view) > 1', reason: 'a request needs quorum' },
-  /* 5 */ { kind: 'assign', file, line: 52, column: 9, text: 'unreported := unreported - { from }', field: 'unreported' },
-  /* 6 */ { kind: 'if', file, line: 53, column: 12, text: 'unreported == {}' },
-  /* 7 */ { kind: 'assign', file, line: 56, column: 9, text: 'demanded := true', field: 'demanded' },
+  /* 0 */ { kind: 'when', file, line: 44, column: 10, text: 'not demanded', reason: 'the bans are fixed' },
+  /* 1 */ { kind: 'assign', file, line: 45, column: 5, text: 'unusable := { d for d, barred in { "left": left, "right": right } where barred }', field: 'unusable' },
+  /* 2 */ { kind: 'assign', file, line: 48, column: 5, text: 'view := members', field: 'view' },
+  /* 3 */ { kind: 'assign', file, line: 49, column: 5, text: 'unreported := members', field: 'unreported' },
+  /* 4 */ { kind: 'assign', file, line: 50, column: 5, text: 'outdated := size(held)', field: 'outdated' },
+  /* 5 */ { kind: 'when', file, line: 55, column: 10, text: 'size(view) > 1 and unreported == {}', reason: 'a request needs quorum, and the reports of all members' },
+  /* 6 */ { kind: 'assign', file, line: 58, column: 23, text: 'holding := true', field: 'holding' },
+  /* 7 */ { kind: 'if', file, line: 60, column: 8, text: 'holding' },
+  /* 8 */ { kind: 'assign', file, line: 61, column: 7, text: 'held := append(held, msg)', field: 'held' },
+  /* 9 */ { kind: 'if', file, line: 70, column: 8, text: 'not isStale' },
+  /* 10 */ { kind: 'assign', file, line: 71, column: 5, text: 'held := drop(held, 1)', field: 'held' },
+  /* 11 */ { kind: 'assign', file, line: 72, column: 5, text: 'outdated := max(0, outdated - 1)', field: 'outdated' },
+  /* 12 */ { kind: 'if', file, line: 73, column: 8, text: 'held != []' },
+  /* 13 */ { kind: 'where', file, line: 76, column: 42, text: 'done and from not in unreported' },
+  /* 14 */ { kind: 'assign', file, line: 79, column: 9, text: 'unreported := unreported - { from }', field: 'unreported' },
+  /* 15 */ { kind: 'if', file, line: 80, column: 12, text: 'unreported == {}' },
+  /* 16 */ { kind: 'assign', file, line: 83, column: 9, text: 'demanded := true', field: 'demanded' },
 ]
 
 const rulesOfFencerHost: Rules<FencerHostConfig, FencerHostState> = {
@@ -309,26 +422,39 @@ const rulesOfFencerHost: Rules<FencerHostConfig, FencerHostState> = {
     { name: 'unreported', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'unusable', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'demanded', shape: { kind: 'bool' }, durable: false },
+    { name: 'holding', shape: { kind: 'bool' }, durable: false },
+    { name: 'held', shape: { kind: 'list', of: CibWordShape }, durable: false },
+    { name: 'outdated', shape: { kind: 'int' }, durable: false },
   ],
   fresh: freshOfFencerHost,
   react: reactOfFencerHost,
   draft: (before, write) => produce<FencerHostState, Open<FencerHostState>>(before, write),
 }
 
-/** Stands in for the controller and the agents. (spec/cluster/models/fence-consent.mu:19) */
+/** Stands in for the controller and the agents. (spec/cluster/models/fence-consent.mu:23) */
 export const FencerHost: Machine<FencerHostConfig, FencerHostState, {
-  hears: Bar | Regular | Demand | Announce | GotWord | Survey | Shoot,
-  emits: ProtocolAgreed | Announce | CastWord | Serving | FencingOrdered | Announced | Surveyed | Acted | Shot,
+  hears: Bar | Regular | Demand | HoldMulticasts | Announce | GotWord | Survey | Shoot,
+  emits: ProtocolAgreed
+    | Announce
+    | CastWord
+    | FencingAccepted
+    | Serving
+    | FencingOrdered
+    | Announced
+    | Surveyed
+    | Acted
+    | Shot,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'FencerHost',
   module: 'cluster/models/fence-consent',
-  hash: '3afd6251d4f91250946ab54588be2bc438615cf881484b8adfb782170483bc81',
+  hash: '840b3e3a5f522707d480b26104f7c3c5b69ebd005f0736d792c45df6c2a5404b',
   config: settingsOfFencerHost.fields,
   phases: [],
   state: rulesOfFencerHost.state,
   timers: [
+    { kind: 'record', name: 'sends', tag: true, fields: [] },
     {
       kind: 'record',
       name: 'acts',
@@ -337,12 +463,22 @@ export const FencerHost: Machine<FencerHostConfig, FencerHostState, {
     },
   ],
   receives: [],
-  hears: [BarShape, RegularShape, DemandShape, AnnounceShape, GotWordShape, SurveyShape, ShootShape],
+  hears: [
+    BarShape,
+    RegularShape,
+    DemandShape,
+    HoldMulticastsShape,
+    AnnounceShape,
+    GotWordShape,
+    SurveyShape,
+    ShootShape,
+  ],
   sends: [],
   emits: [
     ProtocolAgreedShape,
     AnnounceShape,
     CastWordShape,
+    FencingAcceptedShape,
     ServingShape,
     FencingOrderedShape,
     AnnouncedShape,
@@ -366,6 +502,7 @@ export interface WiringState {
   readonly missing: SortedSet<NodeId>
   /** The fencers with a call of `on` in flight, and whether one has outlasted its timeout. */
   readonly calling: SortedSet<NodeId>
+  readonly orphans: SortedSet<NodeId>
   readonly overdue: boolean
   readonly armed: SortedSet<Named>
 }
@@ -380,6 +517,7 @@ function freshOfWiring(): WiringState {
     off: emptySet<string>(),
     missing: emptySet<NodeId>(),
     calling: emptySet<NodeId>(),
+    orphans: emptySet<NodeId>(),
     overdue: false,
     armed: emptySet(),
   }
@@ -391,6 +529,7 @@ function copyOfWiring(state: WiringState): Open<WiringState> {
     off: state.off,
     missing: state.missing,
     calling: state.calling,
+    orphans: state.orphans,
     overdue: state.overdue,
     armed: state.armed,
   }
@@ -401,13 +540,14 @@ function reactOfWiring(name: string): Reaction<WiringWork> {
   return match<string, Reaction<WiringWork>>(name)
     .with('start', () => () => {})
     .with('Shoot', () => (x, { body, at }) => onShootOfWiring(x, body as Shoot, at))
+    .with('crash', () => (x, { at }) => onCrash(x, at))
     .with('Acted', () => (x, { body, at }) => onActed(x, body as Acted, at))
     .with('SwitchOnTimedOut', () => (x, { body, at }) => onSwitchOnTimedOut(x, body as SwitchOnTimedOut, at))
     .with('FencingOver', () => (x, { body, at }) => onFencingOver(x, body as FencingOver, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:94 */
+/** spec/cluster/models/fence-consent.mu:122 */
 function onShootOfWiring(x: WiringWork, { device, action }: Shoot, node: NodeId): void {
   const { state } = x
   if (x.asked(0, action === 'on')) {
@@ -417,30 +557,42 @@ function onShootOfWiring(x: WiringWork, { device, action }: Shoot, node: NodeId)
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:101 */
-function onActed(x: WiringWork, { device, action }: Acted, node: NodeId): void {
+/** spec/cluster/models/fence-consent.mu:129 */
+function onCrash(x: WiringWork, node: NodeId): void {
   const { state } = x
-  state.calling = x.wrote(4, without(state.calling, setOf<NodeId>([node])))
+  state.orphans = x.wrote(4, union(state.orphans, intersect(state.calling, setOf<NodeId>([node]))))
+  state.calling = x.wrote(5, without(state.calling, setOf<NodeId>([node])))
+  state.missing = x.wrote(6, without(state.missing, setOf<NodeId>([node])))
+}
+
+/** spec/cluster/models/fence-consent.mu:134 */
+function onActed(x: WiringWork, { device, action, orphaned }: Acted, node: NodeId): void {
+  const { state } = x
+  if (x.asked(7, orphaned)) {
+    state.orphans = x.wrote(8, without(state.orphans, setOf<NodeId>([node])))
+  } else {
+    state.calling = x.wrote(9, without(state.calling, setOf<NodeId>([node])))
+  }
   state.off = x.wrote(
-    5,
+    10,
     action === 'off' ? union(state.off, setOf<string>([device])) : without(state.off, setOf<string>([device])),
   )
-  if (x.asked(6, size(state.off) === 2)) {
-    state.missing = x.wrote(7, emptySet<NodeId>())
+  if (x.asked(11, size(state.off) === 2)) {
+    state.missing = x.wrote(12, emptySet<NodeId>())
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:106 */
+/** spec/cluster/models/fence-consent.mu:139 */
 function onSwitchOnTimedOut(x: WiringWork, { call }: SwitchOnTimedOut, node: NodeId): void {
   const { state } = x
-  state.overdue = x.wrote(8, state.overdue || has(state.calling, call.fencer))
+  state.overdue = x.wrote(13, state.overdue || has(union(state.calling, state.orphans), call.fencer))
 }
 
-/** spec/cluster/models/fence-consent.mu:107 */
+/** spec/cluster/models/fence-consent.mu:140 */
 function onFencingOver(x: WiringWork, { action, done: done2 }: FencingOver, node: NodeId): void {
   const { state } = x
-  x.assert(9, 'reallyOff', !done2 || action === 'on' || !has(state.missing, node))
-  state.missing = x.wrote(10, without(state.missing, setOf<NodeId>([node])))
+  x.assert(14, 'reallyOff', !done2 || action === 'on' || !has(state.missing, node))
+  state.missing = x.wrote(15, without(state.missing, setOf<NodeId>([node])))
 }
 
 const settingsOfWiring: Settings<WiringConfig> = {
@@ -450,17 +602,22 @@ const settingsOfWiring: Settings<WiringConfig> = {
 }
 
 const sitesOfWiring: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 95, column: 8, text: 'action == "on"' },
-  /* 1 */ { kind: 'assign', file, line: 96, column: 7, text: 'calling := calling + { node }', field: 'calling' },
-  /* 2 */ { kind: 'if', file, line: 97, column: 15, text: 'device == "left"' },
-  /* 3 */ { kind: 'assign', file, line: 98, column: 7, text: 'missing := missing + { node }', field: 'missing' },
-  /* 4 */ { kind: 'assign', file, line: 102, column: 5, text: 'calling := calling - { node }', field: 'calling' },
-  /* 5 */ { kind: 'assign', file, line: 103, column: 5, text: 'off := if action == "off" then off + { device } else off - { device }', field: 'off' },
-  /* 6 */ { kind: 'if', file, line: 104, column: 8, text: 'size(off) == 2' },
-  /* 7 */ { kind: 'assign', file, line: 104, column: 25, text: 'missing := {}', field: 'missing' },
-  /* 8 */ { kind: 'assign', file, line: 106, column: 39, text: 'overdue := overdue or call.fencer in calling', field: 'overdue' },
-  /* 9 */ { kind: 'assert', file, line: 108, column: 23, text: 'not done or action == "on" or node not in missing' },
-  /* 10 */ { kind: 'assign', file, line: 109, column: 5, text: 'missing := missing - { node }', field: 'missing' },
+  /* 0 */ { kind: 'if', file, line: 123, column: 8, text: 'action == "on"' },
+  /* 1 */ { kind: 'assign', file, line: 124, column: 7, text: 'calling := calling + { node }', field: 'calling' },
+  /* 2 */ { kind: 'if', file, line: 125, column: 15, text: 'device == "left"' },
+  /* 3 */ { kind: 'assign', file, line: 126, column: 7, text: 'missing := missing + { node }', field: 'missing' },
+  /* 4 */ { kind: 'assign', file, line: 130, column: 5, text: 'orphans := orphans + calling & { node }', field: 'orphans' },
+  /* 5 */ { kind: 'assign', file, line: 131, column: 5, text: 'calling := calling - { node }', field: 'calling' },
+  /* 6 */ { kind: 'assign', file, line: 132, column: 5, text: 'missing := missing - { node }', field: 'missing' },
+  /* 7 */ { kind: 'if', file, line: 135, column: 8, text: 'orphaned' },
+  /* 8 */ { kind: 'assign', file, line: 135, column: 19, text: 'orphans := orphans - { node }', field: 'orphans' },
+  /* 9 */ { kind: 'assign', file, line: 135, column: 58, text: 'calling := calling - { node }', field: 'calling' },
+  /* 10 */ { kind: 'assign', file, line: 136, column: 5, text: 'off := if action == "off" then off + { device } else off - { device }', field: 'off' },
+  /* 11 */ { kind: 'if', file, line: 137, column: 8, text: 'size(off) == 2' },
+  /* 12 */ { kind: 'assign', file, line: 137, column: 25, text: 'missing := {}', field: 'missing' },
+  /* 13 */ { kind: 'assign', file, line: 139, column: 39, text: 'overdue := overdue or call.fencer in calling + orphans', field: 'overdue' },
+  /* 14 */ { kind: 'assert', file, line: 141, column: 23, text: 'not done or action == "on" or node not in missing' },
+  /* 15 */ { kind: 'assign', file, line: 142, column: 5, text: 'missing := missing - { node }', field: 'missing' },
 ]
 
 const rulesOfWiring: Rules<WiringConfig, WiringState> = {
@@ -468,6 +625,7 @@ const rulesOfWiring: Rules<WiringConfig, WiringState> = {
     { name: 'off', shape: { kind: 'set', of: { kind: 'text' } }, durable: false },
     { name: 'missing', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'calling', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
+    { name: 'orphans', shape: { kind: 'set', of: { kind: 'node' } }, durable: false },
     { name: 'overdue', shape: { kind: 'bool' }, durable: false },
   ],
   fresh: freshOfWiring,
@@ -477,19 +635,25 @@ const rulesOfWiring: Rules<WiringConfig, WiringState> = {
 
 /**
  * The true state of the two devices. The models' rings have no network over which the target could report it to `FencedIsOff`.
- * (spec/cluster/models/fence-consent.mu:85)
+ * (spec/cluster/models/fence-consent.mu:112)
  */
 export const Wiring: Machine<WiringConfig, WiringState> = {
   kind: 'monitor',
   name: 'Wiring',
   module: 'cluster/models/fence-consent',
-  hash: 'b530e791ecaf9385ed4e4e456c6c55d6874cd6b502731f70d6db6b0be60926b8',
+  hash: '8fab528763d9ea52b1da270810ab78a7785cf4f922faf00c7629f6f04f95f5f1',
   config: settingsOfWiring.fields,
   phases: [],
   state: rulesOfWiring.state,
   timers: [],
   receives: [],
-  hears: [ShootShape, ActedShape, SwitchOnTimedOutShape, FencingOverShape],
+  hears: [
+    ShootShape,
+    ActedShape,
+    SwitchOnTimedOutShape,
+    FencingOverShape,
+    { kind: 'record', name: 'crash', tag: true, fields: [] },
+  ],
   sends: [],
   emits: [],
   sites: sitesOfWiring,
@@ -531,30 +695,21 @@ function copyOfConfinement(state: ConfinementState): Open<ConfinementState> {
 function reactOfConfinement(name: string): Reaction<ConfinementWork> {
   return match<string, Reaction<ConfinementWork>>(name)
     .with('start', () => () => {})
-    .with('Announced', () => (x, { body, at }) => onAnnounced(x, body as Announced, at))
+    .with('FencingAccepted', () => (x, { at }) => onFencingAccepted(x, at))
     .with('FencingOrdered', () => (x, { body, at }) => onFencingOrdered(x, body as FencingOrdered, at))
     .with('Acted', () => (x, { body, at }) => onActedOfConfinement(x, body as Acted, at))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:134 */
-function onAnnounced(x: ConfinementWork, { word: msg }: Announced, node: NodeId): void {
+/** spec/cluster/models/fence-consent.mu:167 */
+function onFencingAccepted(x: ConfinementWork, node: NodeId): void {
   const { state } = x
-  matched: {
-    if (msg.kind === 'Fenced') {
-      const { done: done2 } = msg
-      if (x.asked(0, done2 && node === 3)) {
-        state.confined = x.wrote(1, true)
-        break matched
-      }
-    }
-    {
-      break matched
-    }
+  if (x.asked(0, node === 3)) {
+    state.confined = x.wrote(1, true)
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:137 */
+/** spec/cluster/models/fence-consent.mu:170 */
 function onFencingOrdered(x: ConfinementWork, { request }: FencingOrdered, node: NodeId): void {
   const { state } = x
   if (x.asked(2, request.action === 'on')) {
@@ -562,7 +717,7 @@ function onFencingOrdered(x: ConfinementWork, { request }: FencingOrdered, node:
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:140 */
+/** spec/cluster/models/fence-consent.mu:173 */
 function onActedOfConfinement(x: ConfinementWork, { action }: Acted, node: NodeId): void {
   const { state } = x
   x.assert(4, 'staysIsolated', action !== 'on' || !state.confined)
@@ -575,11 +730,11 @@ const settingsOfConfinement: Settings<ConfinementConfig> = {
 }
 
 const sitesOfConfinement: readonly Site[] = [
-  /* 0 */ { kind: 'where', file, line: 135, column: 38, text: 'done and node == 3' },
-  /* 1 */ { kind: 'assign', file, line: 135, column: 59, text: 'confined := true', field: 'confined' },
-  /* 2 */ { kind: 'if', file, line: 138, column: 8, text: 'request.action == "on"' },
-  /* 3 */ { kind: 'assign', file, line: 138, column: 33, text: 'confined := false', field: 'confined' },
-  /* 4 */ { kind: 'assert', file, line: 140, column: 52, text: 'action != "on" or not confined' },
+  /* 0 */ { kind: 'if', file, line: 168, column: 8, text: 'node == 3' },
+  /* 1 */ { kind: 'assign', file, line: 168, column: 20, text: 'confined := true', field: 'confined' },
+  /* 2 */ { kind: 'if', file, line: 171, column: 8, text: 'request.action == "on"' },
+  /* 3 */ { kind: 'assign', file, line: 171, column: 33, text: 'confined := false', field: 'confined' },
+  /* 4 */ { kind: 'assert', file, line: 173, column: 52, text: 'action != "on" or not confined' },
 ]
 
 const rulesOfConfinement: Rules<ConfinementConfig, ConfinementState> = {
@@ -593,19 +748,19 @@ const rulesOfConfinement: Rules<ConfinementConfig, ConfinementState> = {
 
 /**
  * A fenced node is reconnected only by an unfencing that is requested afterwards.
- * (spec/cluster/models/fence-consent.mu:130)
+ * (spec/cluster/models/fence-consent.mu:163)
  */
 export const Confinement: Machine<ConfinementConfig, ConfinementState> = {
   kind: 'monitor',
   name: 'Confinement',
   module: 'cluster/models/fence-consent',
-  hash: '827b8e24ff6d949daa5debf979b185fa600ac70294913befd5599e35981adada',
+  hash: '23e98c2a609d2d93a5c91f4b6c8041a3b6f1f8bd2a43ccd2918f5433ed7244d8',
   config: settingsOfConfinement.fields,
   phases: [],
   state: rulesOfConfinement.state,
   timers: [],
   receives: [],
-  hears: [AnnouncedShape, FencingOrderedShape, ActedShape],
+  hears: [FencingAcceptedShape, FencingOrderedShape, ActedShape],
   sends: [],
   emits: [],
   sites: sitesOfConfinement,
@@ -656,13 +811,13 @@ function reactOfOneRequest(name: string): Reaction<OneRequestWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/fence-consent.mu:159 */
+/** spec/cluster/models/fence-consent.mu:192 */
 function onActedOfOneRequest(x: OneRequestWork, { device }: Acted, node: NodeId): void {
   const { state } = x
   state.callers = x.wrote(0, put(state.callers, device, node))
 }
 
-/** spec/cluster/models/fence-consent.mu:160 */
+/** spec/cluster/models/fence-consent.mu:193 */
 function onFencingOverOfOneRequest(x: OneRequestWork, { done: done2 }: FencingOver, node: NodeId): void {
   const { state } = x
   if (x.asked(1, done2)) {
@@ -670,7 +825,7 @@ function onFencingOverOfOneRequest(x: OneRequestWork, { done: done2 }: FencingOv
   }
 }
 
-/** spec/cluster/models/fence-consent.mu:163 */
+/** spec/cluster/models/fence-consent.mu:196 */
 function onFencingFailed(x: OneRequestWork, node: NodeId): void {
   const { state } = x
   state.result = x.wrote(3, false)
@@ -683,10 +838,10 @@ const settingsOfOneRequest: Settings<OneRequestConfig> = {
 }
 
 const sitesOfOneRequest: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 159, column: 30, text: 'callers[device] := node', field: 'callers' },
-  /* 1 */ { kind: 'if', file, line: 161, column: 8, text: 'done' },
-  /* 2 */ { kind: 'assign', file, line: 161, column: 15, text: 'result := Some(true)', field: 'result' },
-  /* 3 */ { kind: 'assign', file, line: 163, column: 30, text: 'result := Some(false)', field: 'result' },
+  /* 0 */ { kind: 'assign', file, line: 192, column: 30, text: 'callers[device] := node', field: 'callers' },
+  /* 1 */ { kind: 'if', file, line: 194, column: 8, text: 'done' },
+  /* 2 */ { kind: 'assign', file, line: 194, column: 15, text: 'result := Some(true)', field: 'result' },
+  /* 3 */ { kind: 'assign', file, line: 196, column: 30, text: 'result := Some(false)', field: 'result' },
 ]
 
 const rulesOfOneRequest: Rules<OneRequestConfig, OneRequestState> = {
@@ -699,12 +854,12 @@ const rulesOfOneRequest: Rules<OneRequestConfig, OneRequestState> = {
   draft: (before, write) => produce<OneRequestState, Open<OneRequestState>>(before, write),
 }
 
-/** The calls and the result of one request. (spec/cluster/models/fence-consent.mu:154) */
+/** The calls and the result of one request. (spec/cluster/models/fence-consent.mu:187) */
 export const OneRequest: Machine<OneRequestConfig, OneRequestState> = {
   kind: 'monitor',
   name: 'OneRequest',
   module: 'cluster/models/fence-consent',
-  hash: 'b1323eb67ff4630f21f557325cf0570484bd798c833345b42c310ce5a890b9cd',
+  hash: '054ed88cbc02d06e297706d780c4a69ed68ae4d78db763cdf26f50027925cf01',
   config: settingsOfOneRequest.fields,
   phases: [],
   state: rulesOfOneRequest.state,

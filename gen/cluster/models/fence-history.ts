@@ -152,7 +152,7 @@ export const Chronicler: Machine<ChroniclerConfig, ChroniclerState, {
   kind: 'machine',
   name: 'Chronicler',
   module: 'cluster/models/fence-history',
-  hash: '5c94d13d26332581a75291a93f13e57c74e57df308a0d9e37b52a70054d1bacc',
+  hash: '2c0cb977d647b2c9b402dcb65db8eb1c98ae61056f3eb3c9af91716b41450b2b',
   config: settings.fields,
   phases: [],
   state: rules.state,

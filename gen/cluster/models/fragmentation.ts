@@ -151,7 +151,7 @@ export const Announcer: Machine<AnnouncerConfig, AnnouncerState, {
   kind: 'machine',
   name: 'Announcer',
   module: 'cluster/models/fragmentation',
-  hash: '37006ce699bdcc58a45c3d0249c2efd6307df349ddf2ed55410fdb8896d3bcc7',
+  hash: '6a6e042a9cdf228f92a6bc73c08ccac4f88da84ad6e6c02b92591f2c0008aa6a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -167,7 +167,7 @@ export const SmallDisk: Machine<SmallDiskConfig, SmallDiskState, {
   kind: 'machine',
   name: 'SmallDisk',
   module: 'cluster/models/full-disk',
-  hash: '9c3ed7f9764b38a5f9cb546f97c0e0361dc36dbefb2770f905c873112e179924',
+  hash: '2efa3a6a862598f58c11bdd3a79f7602180ae61c120a95ee31987d1afc23e526',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -581,7 +581,7 @@ export const GateExaminer: Machine<GateExaminerConfig, GateExaminerState, {
   kind: 'machine',
   name: 'GateExaminer',
   module: 'cluster/models/gate-rules',
-  hash: '0f109bf1a95ecae6b3539091c510d9441d3d46eaa5efe4ca98f71f3ba288060c',
+  hash: 'e9e4e3d4dfb198752ee14d6f98c79113fd2a1d4268d3827ce4be22ebbf51010a',
   config: settings.fields,
   phases: [],
   state: rules.state,

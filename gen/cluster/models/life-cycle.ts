@@ -115,7 +115,7 @@ const { int, itemAt, min, nested, replaceAt, valueAt } = partialOps(file)
 /**
  * What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and
  * the old one runs on. `Misnamed`: its file swaps its name with that of node 1. `Rekeyed`: it gets a new key. The other cases are its
- * state folder: that of a cluster with another key, that of one with the very same files, or a damaged one.
+ * state folder: that of a cluster with another key, that of one with the very same files, a damaged one, or an empty one.
  * (spec/cluster/models/life-cycle.mu:32)
  */
 export type Overhaul =
@@ -126,6 +126,7 @@ export type Overhaul =
   | 'ForeignFolder'
   | 'TwinFolder'
   | 'DamagedFolder'
+  | 'EmptyFolder'
 
 /** spec/cluster/models/life-cycle.mu:33 */
 export type Prepare = Rec & { readonly kind: 'Prepare'; readonly overhaul: Overhaul }
@@ -168,6 +169,7 @@ export const OverhaulShape: EnumShape = {
     { name: 'ForeignFolder', fields: [] },
     { name: 'TwinFolder', fields: [] },
     { name: 'DamagedFolder', fields: [] },
+    { name: 'EmptyFolder', fields: [] },
   ],
 }
 
@@ -265,7 +267,7 @@ const Described$ = maker<Described>('kind', 'description')
 
 const Overhaul$Renamed$Replaced = setOf<Overhaul>(['Renamed', 'Replaced'])
 const Overhaul$ForeignFolder$TwinFolder = setOf<Overhaul>(['ForeignFolder', 'TwinFolder'])
-const Overhaul$Replaced$DamagedFolder = setOf<Overhaul>(['Replaced', 'DamagedFolder'])
+const Overhaul$Replaced$DamagedFolder$EmptyFolder = setOf<Overhaul>(['Replaced', 'DamagedFolder', 'EmptyFolder'])
 
 export const machines: SortedMap<NodeId, string> = mapOf<NodeId, string>([[1, 'a'], [2, 'b'], [3, 'c']])
 
@@ -362,7 +364,7 @@ export function storedAs(cluster: Cluster, seq: number): Stored {
   })
 }
 
-/** spec/cluster/models/life-cycle.mu:271 */
+/** spec/cluster/models/life-cycle.mu:275 */
 export function firstCib(): Cluster {
   return alter(exported('Current'), { source: 'first' })
 }
@@ -372,6 +374,8 @@ export interface InstallationConfig {
   /** The overhaul before the first start. */
   readonly first: Overhaul | null
   readonly dynamic: boolean
+  /** No configuration fits on the disk. */
+  readonly full: boolean
 }
 
 export interface InstallationState {
@@ -400,7 +404,7 @@ const fences: Named = fences$({ kind: 'fences' })
 /** The state before `start`. */
 function freshOfInstallation({ config, self }: InstallationGiven): InstallationState {
   return {
-    name: valueAt(machines, self, '108:18'),
+    name: valueAt(machines, self, '110:18'),
     listed: machines,
     version: 0,
     key: 'key',
@@ -458,13 +462,13 @@ function reactOfInstallation(name: string): Reaction<InstallationWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:126 */
+/** spec/cluster/models/life-cycle.mu:128 */
 function onPrepare(x: InstallationWork, { overhaul }: Prepare): void {
   const { state } = x
   state.planned = x.wrote(16, overhaul)
 }
 
-/** spec/cluster/models/life-cycle.mu:127 */
+/** spec/cluster/models/life-cycle.mu:129 */
 function onStart(x: InstallationWork): void {
   const { state } = x
   const formerly: string = state.planned === 'Replaced' ? 'z' : state.name
@@ -481,36 +485,38 @@ function onStart(x: InstallationWork): void {
   } else {}
 }
 
-/** spec/cluster/models/life-cycle.mu:154 */
+/** spec/cluster/models/life-cycle.mu:156 */
 function onSaveCib(x: InstallationWork, { stored }: SaveCib): void {
-  const { state } = x
-  state.disk = x.wrote(18, stored)
+  const { config, state } = x
+  if (x.asked(18, !config.full)) {
+    state.disk = x.wrote(19, stored)
+  }
 }
 
-/** spec/cluster/models/life-cycle.mu:155 */
+/** spec/cluster/models/life-cycle.mu:159 */
 function onSaveHome(x: InstallationWork, { home }: SaveHome): void {
   const { state } = x
-  state.diskHome = x.wrote(19, home)
+  state.diskHome = x.wrote(20, home)
 }
 
-/** spec/cluster/models/life-cycle.mu:156 */
+/** spec/cluster/models/life-cycle.mu:160 */
 function onFirstCib(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:157 */
+/** spec/cluster/models/life-cycle.mu:161 */
 function onSynchronized(x: InstallationWork): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:172 */
+/** spec/cluster/models/life-cycle.mu:176 */
 function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   const { config, state } = x
   state.listed = x.wrote(
-    20,
+    21,
     reuses ? merge(state.listed, mapOf<NodeId, string>([[3, 'z']])) : dropKeys(state.listed, setOf<NodeId>([3])),
   )
-  state.version = x.wrote(21, int(state.version + 1, '174:16'))
+  state.version = x.wrote(22, int(state.version + 1, '178:16'))
   x.emit(Relisted$({
     kind: 'Relisted',
     listing: Listing$({ dynamic: config.dynamic, version: state.version, ids: keysOf(state.listed) }),
@@ -519,12 +525,12 @@ function onReloadFile(x: InstallationWork, { reuses }: ReloadFile): void {
   describe(x)
 }
 
-/** spec/cluster/models/life-cycle.mu:178 */
+/** spec/cluster/models/life-cycle.mu:182 */
 function onStopNode(x: InstallationWork): void {
   x.emit(Ask$({ kind: 'Ask', id: 2, order: Retire$({ kind: 'Retire' }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:179 */
+/** spec/cluster/models/life-cycle.mu:183 */
 function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): void {
   x.emit(SupplyCib$({ kind: 'SupplyCib', cluster: exported(export2) }))
   x.emit(Ask$({
@@ -534,22 +540,22 @@ function onLoadExport(x: InstallationWork, { export: export2 }: LoadExport): voi
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:184 */
+/** spec/cluster/models/life-cycle.mu:188 */
 function onView(x: InstallationWork, { members }: View): void {
   const { state } = x
-  state.view = x.wrote(22, members)
-  state.silent = x.wrote(23, members)
-  state.targets = x.wrote(24, emptyMap<NodeId, string>())
+  state.view = x.wrote(23, members)
+  state.silent = x.wrote(24, members)
+  state.targets = x.wrote(25, emptyMap<NodeId, string>())
   x.cancel(fences)
   x.emit(Multicast$({ kind: 'Multicast', payload: Highest$({ kind: 'Highest', seq: state.highest }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:191 */
+/** spec/cluster/models/life-cycle.mu:195 */
 function onAnnounce(x: InstallationWork, { word: msg }: Announce): void {
   x.emit(Multicast$({ kind: 'Multicast', payload: Word$({ kind: 'Word', word: msg }) }))
 }
 
-/** spec/cluster/models/life-cycle.mu:192 */
+/** spec/cluster/models/life-cycle.mu:196 */
 function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void {
   const { state } = x
   if (payload.kind === 'Word') {
@@ -557,10 +563,10 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
     x.emit(Announced$({ kind: 'Announced', word: msg, from: from2 }))
   } else {
     const { seq } = payload
-    state.highest = x.wrote(25, Math.max(state.highest, int(seq + 1, '196:33')))
-    state.silent = x.wrote(26, without(state.silent, setOf<NodeId>([from2])))
-    if (!x.asked(27, size(state.silent) === 0)) return x.refuse(27) // some members have not proposed a number yet
-    const ring = Ring$({ rep: min(state.view, '199:30'), seq: state.highest })
+    state.highest = x.wrote(26, Math.max(state.highest, int(seq + 1, '200:33')))
+    state.silent = x.wrote(27, without(state.silent, setOf<NodeId>([from2])))
+    if (!x.asked(28, size(state.silent) === 0)) return x.refuse(28) // some members have not proposed a number yet
+    const ring = Ring$({ rep: min(state.view, '203:30'), seq: state.highest })
     x.emit(Regular$({ kind: 'Regular', ring, members: state.view }))
     x.emit(QuorumChanged$({
       kind: 'QuorumChanged',
@@ -574,11 +580,11 @@ function onDeliver(x: InstallationWork, { payload, from: from2 }: Deliver): void
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:206 */
+/** spec/cluster/models/life-cycle.mu:210 */
 function onRun(x: InstallationWork, { job }: Run): void {
   const { state } = x
-  if (x.asked(28, job.task !== taskMonitor)) {
-    state.active = x.wrote(29, job.task === taskStart)
+  if (x.asked(29, job.task !== taskMonitor)) {
+    state.active = x.wrote(30, job.task === taskStart)
     x.emit(MachineRuns$({ kind: 'MachineRuns', name: state.name, active: state.active }))
   }
   x.emit(Ended$({
@@ -593,24 +599,24 @@ function onRun(x: InstallationWork, { job }: Run): void {
   }))
 }
 
-/** spec/cluster/models/life-cycle.mu:220 */
+/** spec/cluster/models/life-cycle.mu:224 */
 function onFencingWanted(x: InstallationWork, { node, request }: FencingWanted): void {
   const { state } = x
-  state.targets = x.wrote(30, put(state.targets, node, request.name))
+  state.targets = x.wrote(31, put(state.targets, node, request.name))
   x.arm(fences, 5000)
 }
 
-/** spec/cluster/models/life-cycle.mu:224 */
+/** spec/cluster/models/life-cycle.mu:228 */
 function onFences(x: InstallationWork): void {
   const { state } = x
   for (const [node, target] of pairs(state.targets)) {
     x.emit(MachineFenced$({ kind: 'MachineFenced', name: target, node }))
     x.emit(FencingOver$({ kind: 'FencingOver', node, action: 'reboot', done: true, succeeded: emptySet<Call>() }))
   }
-  state.targets = x.wrote(31, emptyMap<NodeId, string>())
+  state.targets = x.wrote(32, emptyMap<NodeId, string>())
 }
 
-/** spec/cluster/models/life-cycle.mu:135 */
+/** spec/cluster/models/life-cycle.mu:137 */
 function carryOut(x: InstallationWork, overhaul: Overhaul): void {
   const { self, state } = x
   if (x.asked(0, among<Overhaul>(overhaul, 'Renamed', 'Replaced'))) {
@@ -625,21 +631,21 @@ function carryOut(x: InstallationWork, overhaul: Overhaul): void {
     state.key = x.wrote(7, 'new key')
   }
   if (x.asked(8, among<Overhaul>(overhaul, 'ForeignFolder', 'TwinFolder'))) {
-    state.highest = x.wrote(9, int(state.highest + 2, '144:18'))
+    state.highest = x.wrote(9, int(state.highest + 2, '146:18'))
     state.disk = x.wrote(10, storedAs(alter(exported('Current'), { source: 'staging' }), state.highest))
     state.diskHome = x.wrote(
       11,
       overhaul === 'TwinFolder' ? shopHome : alter(shopHome, { keys: setOf<string>(['other key']) }),
     )
   }
-  if (x.asked(12, among<Overhaul>(overhaul, 'Replaced', 'DamagedFolder'))) {
+  if (x.asked(12, among<Overhaul>(overhaul, 'Replaced', 'DamagedFolder', 'EmptyFolder'))) {
     state.disk = x.wrote(13, null)
     state.diskHome = x.wrote(14, null)
     state.damaged = x.wrote(15, overhaul === 'DamagedFolder')
   }
 }
 
-/** spec/cluster/models/life-cycle.mu:158 */
+/** spec/cluster/models/life-cycle.mu:162 */
 function describe(x: InstallationWork): void {
   const { config, state } = x
   const names = mapValues(
@@ -665,48 +671,51 @@ const settingsOfInstallation: Settings<InstallationConfig> = {
     { name: 'export', shape: ExportShape, optional: true },
     { name: 'first', shape: { kind: 'option', of: OverhaulShape }, optional: true },
     { name: 'dynamic', shape: { kind: 'bool' }, optional: true },
+    { name: 'full', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     export: () => 'Current',
     first: () => null,
     dynamic: () => false,
+    full: () => false,
   },
   requires: [],
 }
 
 const sitesOfInstallation: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 136, column: 8, text: 'overhaul in { Renamed, Replaced }' },
-  /* 1 */ { kind: 'assign', file, line: 137, column: 7, text: 'name := "z"', field: 'name' },
-  /* 2 */ { kind: 'assign', file, line: 138, column: 7, text: 'listed[self] := name', field: 'listed' },
-  /* 3 */ { kind: 'assign', file, line: 139, column: 7, text: 'version := 1', field: 'version' },
-  /* 4 */ { kind: 'if', file, line: 141, column: 8, text: 'overhaul == Misnamed' },
-  /* 5 */ { kind: 'assign', file, line: 141, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
-  /* 6 */ { kind: 'if', file, line: 142, column: 8, text: 'overhaul == Rekeyed' },
-  /* 7 */ { kind: 'assign', file, line: 142, column: 30, text: 'key := "new key"', field: 'key' },
-  /* 8 */ { kind: 'if', file, line: 143, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
-  /* 9 */ { kind: 'assign', file, line: 144, column: 7, text: 'highest := highest + 2', field: 'highest' },
-  /* 10 */ { kind: 'assign', file, line: 145, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
-  /* 11 */ { kind: 'assign', file, line: 146, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
-  /* 12 */ { kind: 'if', file, line: 148, column: 8, text: 'overhaul in { Replaced, DamagedFolder }' },
-  /* 13 */ { kind: 'assign', file, line: 149, column: 7, text: 'disk := None', field: 'disk' },
-  /* 14 */ { kind: 'assign', file, line: 150, column: 7, text: 'diskHome := None', field: 'diskHome' },
-  /* 15 */ { kind: 'assign', file, line: 151, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
-  /* 16 */ { kind: 'assign', file, line: 126, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
-  /* 17 */ { kind: 'assign', file, line: 130, column: 5, text: 'planned := None', field: 'planned' },
-  /* 18 */ { kind: 'assign', file, line: 154, column: 24, text: 'disk := Some(stored)', field: 'disk' },
-  /* 19 */ { kind: 'assign', file, line: 155, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
-  /* 20 */ { kind: 'assign', file, line: 173, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
-  /* 21 */ { kind: 'assign', file, line: 174, column: 5, text: 'version := version + 1', field: 'version' },
-  /* 22 */ { kind: 'assign', file, line: 185, column: 5, text: 'view := members', field: 'view' },
-  /* 23 */ { kind: 'assign', file, line: 186, column: 5, text: 'silent := members', field: 'silent' },
-  /* 24 */ { kind: 'assign', file, line: 187, column: 5, text: 'targets := {}', field: 'targets' },
-  /* 25 */ { kind: 'assign', file, line: 196, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
-  /* 26 */ { kind: 'assign', file, line: 197, column: 9, text: 'silent := silent - { from }', field: 'silent' },
-  /* 27 */ { kind: 'when', file, line: 198, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
-  /* 28 */ { kind: 'if', file, line: 207, column: 8, text: 'job.task != taskMonitor' },
-  /* 29 */ { kind: 'assign', file, line: 208, column: 7, text: 'active := job.task == taskStart', field: 'active' },
-  /* 30 */ { kind: 'assign', file, line: 221, column: 5, text: 'targets[node] := request.name', field: 'targets' },
-  /* 31 */ { kind: 'assign', file, line: 229, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 0 */ { kind: 'if', file, line: 138, column: 8, text: 'overhaul in { Renamed, Replaced }' },
+  /* 1 */ { kind: 'assign', file, line: 139, column: 7, text: 'name := "z"', field: 'name' },
+  /* 2 */ { kind: 'assign', file, line: 140, column: 7, text: 'listed[self] := name', field: 'listed' },
+  /* 3 */ { kind: 'assign', file, line: 141, column: 7, text: 'version := 1', field: 'version' },
+  /* 4 */ { kind: 'if', file, line: 143, column: 8, text: 'overhaul == Misnamed' },
+  /* 5 */ { kind: 'assign', file, line: 143, column: 31, text: 'listed := listed + { 1: name, self: "a" }', field: 'listed' },
+  /* 6 */ { kind: 'if', file, line: 144, column: 8, text: 'overhaul == Rekeyed' },
+  /* 7 */ { kind: 'assign', file, line: 144, column: 30, text: 'key := "new key"', field: 'key' },
+  /* 8 */ { kind: 'if', file, line: 145, column: 8, text: 'overhaul in { ForeignFolder, TwinFolder }' },
+  /* 9 */ { kind: 'assign', file, line: 146, column: 7, text: 'highest := highest + 2', field: 'highest' },
+  /* 10 */ { kind: 'assign', file, line: 147, column: 7, text: 'disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))', field: 'disk' },
+  /* 11 */ { kind: 'assign', file, line: 148, column: 7, text: 'diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })', field: 'diskHome' },
+  /* 12 */ { kind: 'if', file, line: 150, column: 8, text: 'overhaul in { Replaced, DamagedFolder, EmptyFolder }' },
+  /* 13 */ { kind: 'assign', file, line: 151, column: 7, text: 'disk := None', field: 'disk' },
+  /* 14 */ { kind: 'assign', file, line: 152, column: 7, text: 'diskHome := None', field: 'diskHome' },
+  /* 15 */ { kind: 'assign', file, line: 153, column: 7, text: 'damaged := overhaul == DamagedFolder', field: 'damaged' },
+  /* 16 */ { kind: 'assign', file, line: 128, column: 26, text: 'planned := Some(overhaul)', field: 'planned' },
+  /* 17 */ { kind: 'assign', file, line: 132, column: 5, text: 'planned := None', field: 'planned' },
+  /* 18 */ { kind: 'if', file, line: 157, column: 8, text: 'not config.full' },
+  /* 19 */ { kind: 'assign', file, line: 157, column: 26, text: 'disk := Some(stored)', field: 'disk' },
+  /* 20 */ { kind: 'assign', file, line: 159, column: 23, text: 'diskHome := Some(home)', field: 'diskHome' },
+  /* 21 */ { kind: 'assign', file, line: 177, column: 5, text: 'listed := if reuses then listed + { 3: "z" } else listed - { 3 }', field: 'listed' },
+  /* 22 */ { kind: 'assign', file, line: 178, column: 5, text: 'version := version + 1', field: 'version' },
+  /* 23 */ { kind: 'assign', file, line: 189, column: 5, text: 'view := members', field: 'view' },
+  /* 24 */ { kind: 'assign', file, line: 190, column: 5, text: 'silent := members', field: 'silent' },
+  /* 25 */ { kind: 'assign', file, line: 191, column: 5, text: 'targets := {}', field: 'targets' },
+  /* 26 */ { kind: 'assign', file, line: 200, column: 9, text: 'highest := max(highest, seq + 1)', field: 'highest' },
+  /* 27 */ { kind: 'assign', file, line: 201, column: 9, text: 'silent := silent - { from }', field: 'silent' },
+  /* 28 */ { kind: 'when', file, line: 202, column: 14, text: 'silent == {}', reason: 'some members have not proposed a number yet' },
+  /* 29 */ { kind: 'if', file, line: 211, column: 8, text: 'job.task != taskMonitor' },
+  /* 30 */ { kind: 'assign', file, line: 212, column: 7, text: 'active := job.task == taskStart', field: 'active' },
+  /* 31 */ { kind: 'assign', file, line: 225, column: 5, text: 'targets[node] := request.name', field: 'targets' },
+  /* 32 */ { kind: 'assign', file, line: 233, column: 5, text: 'targets := {}', field: 'targets' },
 ]
 
 const rulesOfInstallation: Rules<InstallationConfig, InstallationState> = {
@@ -769,7 +778,7 @@ export const Installation: Machine<InstallationConfig, InstallationState, {
   kind: 'machine',
   name: 'Installation',
   module: 'cluster/models/life-cycle',
-  hash: '291628b988f724ddf5aa8422b70290913252fce324ae8da584796df37a763570',
+  hash: '79b461ba109394ee0308fc69b57173e469e98ca5809d51314e0b7bbc8d83a223',
   config: settingsOfInstallation.fields,
   phases: [],
   state: rulesOfInstallation.state,
@@ -868,14 +877,14 @@ function reactOfMachines(name: string): Reaction<MachinesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:243 */
+/** spec/cluster/models/life-cycle.mu:247 */
 function onMachineBooted(x: MachinesWork, { name: name2, formerly }: MachineBooted, node: NodeId): void {
   const { state } = x
   state.booted = x.wrote(0, put(state.booted, node, name2))
   state.running = x.wrote(1, without(state.running, setOf<string>([formerly])))
 }
 
-/** spec/cluster/models/life-cycle.mu:247 */
+/** spec/cluster/models/life-cycle.mu:251 */
 function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, node: NodeId): void {
   const { state } = x
   state.running = x.wrote(
@@ -885,33 +894,33 @@ function onMachineRuns(x: MachinesWork, { name: name2, active }: MachineRuns, no
   x.assert(3, 'once', size(state.running) <= 1)
 }
 
-/** spec/cluster/models/life-cycle.mu:251 */
+/** spec/cluster/models/life-cycle.mu:255 */
 function onMachineFenced(x: MachinesWork, { name: name2, node: target }: MachineFenced, node: NodeId): void {
   const { state } = x
   x.assert(
     4,
     'fencesThatMachine',
     has(state.serving, target)
-      ? name2 === valueAt(state.serving, target, '252:65')
-      : among<string>(name2, valueAt(machines, target, '252:96'), 'z'),
+      ? name2 === valueAt(state.serving, target, '256:65')
+      : among<string>(name2, valueAt(machines, target, '256:96'), 'z'),
   )
   state.running = x.wrote(5, without(state.running, setOf<string>([name2])))
 }
 
-/** spec/cluster/models/life-cycle.mu:255 */
+/** spec/cluster/models/life-cycle.mu:259 */
 function onPlanned(x: MachinesWork, { host, cluster }: Planned, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, cluster.cib.quorate)) return x.refuse(6) // nothing starts without quorum
-  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '257:22')))
+  state.serving = x.wrote(7, put(state.serving, node, valueAt(state.booted, node, '261:22')))
   x.assert(
     8,
     'oneNodeEach',
-    itemAt(cluster.cib.nodes, host, '258:25').name === valueAt(state.booted, node, '258:57') &&
+    itemAt(cluster.cib.nodes, host, '262:25').name === valueAt(state.booted, node, '262:57') &&
       size(cluster.cib.nodes) === size(cluster.hosts),
   )
 }
 
-/** spec/cluster/models/life-cycle.mu:260 */
+/** spec/cluster/models/life-cycle.mu:264 */
 function onTurnedAway(x: MachinesWork, node: NodeId): void {
   const { state } = x
   state.turnedAway = x.wrote(9, true)
@@ -924,16 +933,16 @@ const settingsOfMachines: Settings<MachinesConfig> = {
 }
 
 const sitesOfMachines: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 244, column: 5, text: 'booted[node] := name', field: 'booted' },
-  /* 1 */ { kind: 'assign', file, line: 245, column: 5, text: 'running := running - { formerly }', field: 'running' },
-  /* 2 */ { kind: 'assign', file, line: 248, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
-  /* 3 */ { kind: 'assert', file, line: 249, column: 18, text: 'size(running) <= 1' },
-  /* 4 */ { kind: 'assert', file, line: 252, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
-  /* 5 */ { kind: 'assign', file, line: 253, column: 5, text: 'running := running - { name }', field: 'running' },
-  /* 6 */ { kind: 'when', file, line: 256, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 7 */ { kind: 'assign', file, line: 257, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
-  /* 8 */ { kind: 'assert', file, line: 258, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
-  /* 9 */ { kind: 'assign', file, line: 260, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
+  /* 0 */ { kind: 'assign', file, line: 248, column: 5, text: 'booted[node] := name', field: 'booted' },
+  /* 1 */ { kind: 'assign', file, line: 249, column: 5, text: 'running := running - { formerly }', field: 'running' },
+  /* 2 */ { kind: 'assign', file, line: 252, column: 5, text: 'running := if active then running + { name } else running - { name }', field: 'running' },
+  /* 3 */ { kind: 'assert', file, line: 253, column: 18, text: 'size(running) <= 1' },
+  /* 4 */ { kind: 'assert', file, line: 256, column: 31, text: 'if target in serving then name == serving[target] else name in { machines[target], "z" }' },
+  /* 5 */ { kind: 'assign', file, line: 257, column: 5, text: 'running := running - { name }', field: 'running' },
+  /* 6 */ { kind: 'when', file, line: 260, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 7 */ { kind: 'assign', file, line: 261, column: 5, text: 'serving[node] := booted[node]', field: 'serving' },
+  /* 8 */ { kind: 'assert', file, line: 262, column: 25, text: 'cluster.cib.nodes[host].name == booted[node] and size(cluster.cib.nodes) == size(cluster.hosts)' },
+  /* 9 */ { kind: 'assign', file, line: 264, column: 27, text: 'turnedAway := true', field: 'turnedAway' },
 ]
 
 const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
@@ -948,12 +957,12 @@ const rulesOfMachines: Rules<MachinesConfig, MachinesState> = {
   draft: (before, write) => produce<MachinesState, Open<MachinesState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:235 */
+/** spec/cluster/models/life-cycle.mu:239 */
 export const Machines: Machine<MachinesConfig, MachinesState> = {
   kind: 'monitor',
   name: 'Machines',
   module: 'cluster/models/life-cycle',
-  hash: 'c1582e0702e8e02a3fd4a2d52cb9d105c3871cc94567c66ecf19c87834bd4b0b',
+  hash: '9b711751674e54b1a43d56b18e8ddadec1297ad2251f6da6bea5d5717f7fc15e',
   config: settingsOfMachines.fields,
   phases: [],
   state: rulesOfMachines.state,
@@ -1002,7 +1011,7 @@ function reactOfFolders(name: string): Reaction<FoldersWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:264 */
+/** spec/cluster/models/life-cycle.mu:268 */
 function onPlannedOfFolders(x: FoldersWork, { cluster }: Planned, node: NodeId): void {
   if (!x.asked(0, cluster.cib.quorate)) return x.refuse(0) // nothing starts without quorum
   x.assert(1, 'ownCibOnly', cluster.source !== 'staging')
@@ -1016,9 +1025,9 @@ const settingsOfFolders: Settings<FoldersConfig> = {
 }
 
 const sitesOfFolders: readonly Site[] = [
-  /* 0 */ { kind: 'when', file, line: 265, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
-  /* 1 */ { kind: 'assert', file, line: 266, column: 24, text: 'cluster.source != "staging"' },
-  /* 2 */ { kind: 'assert', file, line: 267, column: 29, text: 'cluster.source != "first"' },
+  /* 0 */ { kind: 'when', file, line: 269, column: 10, text: 'cluster.cib.quorate', reason: 'nothing starts without quorum' },
+  /* 1 */ { kind: 'assert', file, line: 270, column: 24, text: 'cluster.source != "staging"' },
+  /* 2 */ { kind: 'assert', file, line: 271, column: 29, text: 'cluster.source != "first"' },
 ]
 
 const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
@@ -1028,12 +1037,12 @@ const rulesOfFolders: Rules<FoldersConfig, FoldersState> = {
   draft: (before, write) => produce<FoldersState, Open<FoldersState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:263 */
+/** spec/cluster/models/life-cycle.mu:267 */
 export const Folders: Machine<FoldersConfig, FoldersState> = {
   kind: 'monitor',
   name: 'Folders',
   module: 'cluster/models/life-cycle',
-  hash: '2f757423676120235f0b1fb09b48c0b441075979d3ea300d90459bbd770eaa27',
+  hash: '3bb10ff75b3755b816b19c98a3e250d3e406af9d05fe3389b30e1d1dcf7f0401',
   config: settingsOfFolders.fields,
   phases: [],
   state: rulesOfFolders.state,
@@ -1082,12 +1091,12 @@ function reactOfSupplied(name: string): Reaction<SuppliedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/life-cycle.mu:396 */
+/** spec/cluster/models/life-cycle.mu:400 */
 function onSaveCibOfSupplied(x: SuppliedWork, { stored }: SaveCib, node: NodeId): void {
   x.assert(
     0,
     'keepsListed',
-    itemAt(stored.current.lineage, 0, '397:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
+    itemAt(stored.current.lineage, 0, '401:25').epoch !== 1 || has(stored.current.cluster.hosts, 3),
   )
 }
 
@@ -1098,7 +1107,7 @@ const settingsOfSupplied: Settings<SuppliedConfig> = {
 }
 
 const sitesOfSupplied: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 397, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
+  /* 0 */ { kind: 'assert', file, line: 401, column: 25, text: 'stored.current.lineage[0].epoch != 1 or 3 in stored.current.cluster.hosts' },
 ]
 
 const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
@@ -1108,12 +1117,12 @@ const rulesOfSupplied: Rules<SuppliedConfig, SuppliedState> = {
   draft: (before, write) => produce<SuppliedState, Open<SuppliedState>>(before, write),
 }
 
-/** spec/cluster/models/life-cycle.mu:395 */
+/** spec/cluster/models/life-cycle.mu:399 */
 export const Supplied: Machine<SuppliedConfig, SuppliedState> = {
   kind: 'monitor',
   name: 'Supplied',
   module: 'cluster/models/life-cycle',
-  hash: '07b2a8646ae2874058ff22998435f939372f6c65231993ba88d1b04891be1ef0',
+  hash: 'e78df23369bd76566e37b97e346603e3da45b6d7b5269ab4da57292cf4e5f4b4',
   config: settingsOfSupplied.fields,
   phases: [],
   state: rulesOfSupplied.state,

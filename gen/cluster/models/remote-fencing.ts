@@ -104,7 +104,7 @@ export const DeviceSuccess: Machine<DeviceSuccessConfig, DeviceSuccessState> = {
   kind: 'monitor',
   name: 'DeviceSuccess',
   module: 'cluster/models/remote-fencing',
-  hash: '0f0164a48593f92a79a89dbcaac3588ab191fc9cd0f3ffc7accfd8e07af5ab7f',
+  hash: 'b25554b7e66b7ce331bd239e812a9628ae3275f85523fcea095571abfde00ef4',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -241,7 +241,7 @@ export const Onlooker: Machine<OnlookerConfig, OnlookerState, {
   kind: 'machine',
   name: 'Onlooker',
   module: 'cluster/models/ring-refinement',
-  hash: 'f97053a5f88e460a20399422b03827780814542af9365ae90d5b3b42f67db12c',
+  hash: '2c708b25ffa693fb57d211843ca1e86690c6408d867c4407bda89afaa9afaf7a',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -404,7 +404,7 @@ export const PromptAgents: Machine<PromptAgentsConfig, PromptAgentsState, {
   kind: 'machine',
   name: 'PromptAgents',
   module: 'cluster/models/settling',
-  hash: '80f3d3acdff70e836fa9f806a66030fba68782115354c1f2000c679c3f787a3e',
+  hash: '898311d4258c8cc254b068712b3cf267191efd338fb2e8163861e5ad97a57822',
   config: settings.fields,
   phases: [],
   state: rules.state,

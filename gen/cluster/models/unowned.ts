@@ -147,7 +147,7 @@ export const TwoAgents: Machine<TwoAgentsConfig, TwoAgentsState, { hears: Run, e
   kind: 'machine',
   name: 'TwoAgents',
   module: 'cluster/models/unowned',
-  hash: '2ed5f1126bbd8102b77d3a0baffcf3e10150a71e4cf8b3e860ca99e3c9342fdf',
+  hash: '758ebfd8c3174b9875d05e7ccca76a728cba0cbaedfc5056e97e04191e60697b',
   config: settings.fields,
   phases: [],
   state: rules.state,

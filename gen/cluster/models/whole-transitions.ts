@@ -183,7 +183,7 @@ export const WholeTransitions: Machine<WholeTransitionsConfig, WholeTransitionsS
   kind: 'monitor',
   name: 'WholeTransitions',
   module: 'cluster/models/whole-transitions',
-  hash: '3b4eff86992cc1059a183e88b2ac8207f2e6ed219cc0099807a93515af22784c',
+  hash: '36ec73bb09f049a348ca922fd7a0814ccaa646b0424e1356ec29ae014dd2c18e',
   config: settings.fields,
   phases: [],
   state: rules.state,

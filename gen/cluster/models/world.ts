@@ -71,7 +71,13 @@ import {
   type Stored,
   StoredShape,
 } from '../../cluster/replication.ts'
-import type { Revision } from '../../cluster/revisions.ts'
+import {
+  type CommitStateLoaded,
+  CommitStateLoadedShape,
+  type SaveCommitState,
+  SaveCommitStateShape,
+} from '../../cluster/replication/commits.ts'
+import { type CommitState, CommitStateShape, type Revision } from '../../cluster/revisions.ts'
 import {
   exitError,
   exitNotConfigured,
@@ -101,26 +107,26 @@ const { int, itemAt } = partialOps(file)
 /**
  * Faults at a node. `LoseDisk`: the daemon is killed, and its disk is blank or has the previous configuration. `Die`: the resource
  * dies, or is stopped by hand. `Recover`: it then runs again by itself, or is started by hand. `Fail`: the next operation fails. `Break`:
- * the operation in flight fails now. (spec/cluster/models/world.mu:27)
+ * the operation in flight fails now. (spec/cluster/models/world.mu:29)
  */
 export type LoseDisk = Rec & { readonly kind: 'LoseDisk'; readonly blank: boolean }
 
-/** spec/cluster/models/world.mu:28 */
+/** spec/cluster/models/world.mu:30 */
 export type Die = Rec & { readonly kind: 'Die' }
 
-/** spec/cluster/models/world.mu:29 */
+/** spec/cluster/models/world.mu:31 */
 export type Recover = Rec & { readonly kind: 'Recover' }
 
-/** spec/cluster/models/world.mu:30 */
+/** spec/cluster/models/world.mu:32 */
 export type Fail = Rec & { readonly kind: 'Fail' }
 
-/** spec/cluster/models/world.mu:31 */
+/** spec/cluster/models/world.mu:33 */
 export type Break = Rec & { readonly kind: 'Break' }
 
 /**
  * A request that an operator can make on a node. `Redefine` changes the parameters of `web`, and `Restore` returns to the
  * first ones and ends maintenance. `Lenient` turns `start-failure-is-fatal` off. `FenceFirst` fences node 1.
- * (spec/cluster/models/world.mu:35)
+ * (spec/cluster/models/world.mu:37)
  */
 export type Wish =
   | 'Replace'
@@ -139,10 +145,10 @@ export type Wish =
   | 'Revoke'
   | 'FenceFirst'
 
-/** spec/cluster/models/world.mu:51 */
+/** spec/cluster/models/world.mu:53 */
 export type Command = Rec & { readonly kind: 'Command'; readonly wish: Wish }
 
-/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:276) */
+/** Two operations of one resource are running at once. (spec/cluster/models/world.mu:283) */
 export type Twice = Rec & { readonly kind: 'Twice' }
 
 export const LoseDiskShape: RecordShape = {
@@ -205,6 +211,7 @@ const Job$ = maker<Job>(
   'notifies',
 )
 const CibLoaded$ = maker<CibLoaded>('kind', 'stored')
+const CommitStateLoaded$ = maker<CommitStateLoaded>('kind', 'commit')
 const QuorumsIntersect$ = maker<QuorumsIntersect>('kind', 'always')
 const Kill$ = maker<Kill>('kind')
 const takes$ = maker<Named>('kind')
@@ -245,7 +252,7 @@ export const probe: Job = Job$({
   notifies: null,
 })
 
-/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:271) */
+/** The label of the parameters of `web` in a CIB. (spec/cluster/models/world.mu:278) */
 export function labelIn(given2: Cluster): string {
   return first(
     new List<string>(
@@ -262,6 +269,7 @@ export interface FragileDiskConfig {}
 export interface FragileDiskState {
   readonly latest: Stored | null
   readonly previous: Stored | null
+  readonly latestCommit: CommitState | null
   readonly armed: SortedSet<Named>
 }
 
@@ -274,6 +282,7 @@ function freshOfFragileDisk(): FragileDiskState {
   return {
     latest: null,
     previous: null,
+    latestCommit: null,
     armed: emptySet(),
   }
 }
@@ -283,6 +292,7 @@ function copyOfFragileDisk(state: FragileDiskState): Open<FragileDiskState> {
   return {
     latest: state.latest,
     previous: state.previous,
+    latestCommit: state.latestCommit,
     armed: state.armed,
   }
 }
@@ -291,28 +301,39 @@ function copyOfFragileDisk(state: FragileDiskState): Open<FragileDiskState> {
 function reactOfFragileDisk(name: string): Reaction<FragileDiskWork> {
   return match<string, Reaction<FragileDiskWork>>(name)
     .with('start', () => x => onStart(x))
+    .with('SaveCommitState', () => (x, { body }) => onSaveCommitState(x, body as SaveCommitState))
     .with('SaveCib', () => (x, { body }) => onSaveCib(x, body as SaveCib))
     .with('LoseDisk', () => (x, { body }) => onLoseDisk(x, body as LoseDisk))
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:59 */
+/** spec/cluster/models/world.mu:62 */
 function onStart(x: FragileDiskWork): void {
   const { state } = x
   x.emit(CibLoaded$({ kind: 'CibLoaded', stored: state.latest }))
+  const commit = state.latestCommit
+  if (commit !== null) {
+    x.emit(CommitStateLoaded$({ kind: 'CommitStateLoaded', commit }))
+  } else {}
 }
 
-/** spec/cluster/models/world.mu:60 */
+/** spec/cluster/models/world.mu:66 */
+function onSaveCommitState(x: FragileDiskWork, { commit }: SaveCommitState): void {
+  const { state } = x
+  state.latestCommit = x.wrote(0, commit)
+}
+
+/** spec/cluster/models/world.mu:67 */
 function onSaveCib(x: FragileDiskWork, { stored }: SaveCib): void {
   const { state } = x
-  state.previous = x.wrote(0, state.latest)
-  state.latest = x.wrote(1, stored)
+  state.previous = x.wrote(1, state.latest)
+  state.latest = x.wrote(2, stored)
 }
 
-/** spec/cluster/models/world.mu:64 */
+/** spec/cluster/models/world.mu:71 */
 function onLoseDisk(x: FragileDiskWork, { blank }: LoseDisk): void {
   const { state } = x
-  state.latest = x.wrote(2, blank ? null : state.previous)
+  state.latest = x.wrote(3, blank ? null : state.previous)
   x.emit(QuorumsIntersect$({ kind: 'QuorumsIntersect', always: false }))
   x.emit(Kill$({ kind: 'Kill' }))
 }
@@ -324,39 +345,41 @@ const settingsOfFragileDisk: Settings<FragileDiskConfig> = {
 }
 
 const sitesOfFragileDisk: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 61, column: 5, text: 'previous := latest', field: 'previous' },
-  /* 1 */ { kind: 'assign', file, line: 62, column: 5, text: 'latest := Some(stored)', field: 'latest' },
-  /* 2 */ { kind: 'assign', file, line: 65, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
+  /* 0 */ { kind: 'assign', file, line: 66, column: 32, text: 'latestCommit := commit', field: 'latestCommit' },
+  /* 1 */ { kind: 'assign', file, line: 68, column: 5, text: 'previous := latest', field: 'previous' },
+  /* 2 */ { kind: 'assign', file, line: 69, column: 5, text: 'latest := Some(stored)', field: 'latest' },
+  /* 3 */ { kind: 'assign', file, line: 72, column: 5, text: 'latest := if blank then None else previous', field: 'latest' },
 ]
 
 const rulesOfFragileDisk: Rules<FragileDiskConfig, FragileDiskState> = {
   state: [
     { name: 'latest', shape: { kind: 'option', of: StoredShape }, durable: true },
     { name: 'previous', shape: { kind: 'option', of: StoredShape }, durable: true },
+    { name: 'latestCommit', shape: { kind: 'option', of: CommitStateShape }, durable: true },
   ],
   fresh: freshOfFragileDisk,
   react: reactOfFragileDisk,
   draft: (before, write) => produce<FragileDiskState, Open<FragileDiskState>>(before, write),
 }
 
-/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:54) */
+/** Stands in for `CibStore`. It can lose its contents, or its last write. (spec/cluster/models/world.mu:56) */
 export const FragileDisk: Machine<FragileDiskConfig, FragileDiskState, {
-  hears: SaveCib | LoseDisk,
-  emits: CibLoaded | QuorumsIntersect | Kill,
+  hears: SaveCommitState | SaveCib | LoseDisk,
+  emits: CibLoaded | CommitStateLoaded | QuorumsIntersect | Kill,
   messages: never,
 }> = {
   kind: 'machine',
   name: 'FragileDisk',
   module: 'cluster/models/world',
-  hash: '47bd0ce232cb6e592d5ce1998e3b3b278bc489d138629cac7827fd76a492c9fa',
+  hash: '78a106dffcac08d00dfe871900ae3fbe1ca11b60ccc697f58855dc1a893b426c',
   config: settingsOfFragileDisk.fields,
   phases: [],
   state: rulesOfFragileDisk.state,
   timers: [],
   receives: [],
-  hears: [SaveCibShape, LoseDiskShape],
+  hears: [SaveCommitStateShape, SaveCibShape, LoseDiskShape],
   sends: [],
-  emits: [CibLoadedShape, QuorumsIntersectShape, KillShape],
+  emits: [CibLoadedShape, CommitStateLoadedShape, QuorumsIntersectShape, KillShape],
   sites: sitesOfFragileDisk,
   rules: rulesOfFragileDisk,
   configure: (self, given) => configure(settingsOfFragileDisk, self, given),
@@ -469,7 +492,7 @@ function reactOfTrials(name: string): Reaction<TrialsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:131 */
+/** spec/cluster/models/world.mu:138 */
 function onBooted(x: TrialsWork, { boots }: Booted): void {
   const { config, self, state } = x
   if (!x.asked(17, boots !== state.boot)) return x.refuse(17) // only the daemon has restarted
@@ -484,7 +507,7 @@ function onBooted(x: TrialsWork, { boots }: Booted): void {
   act(x, taskPromote)
 }
 
-/** spec/cluster/models/world.mu:143 */
+/** spec/cluster/models/world.mu:150 */
 function onStartOfTrials(x: TrialsWork): void {
   const { state } = x
   if (x.asked(25, state.active)) {
@@ -492,13 +515,13 @@ function onStartOfTrials(x: TrialsWork): void {
   }
 }
 
-/** spec/cluster/models/world.mu:146 */
+/** spec/cluster/models/world.mu:153 */
 function onPlanned(x: TrialsWork, { cluster }: Planned): void {
   const { state } = x
   state.planned = x.wrote(26, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:147 */
+/** spec/cluster/models/world.mu:154 */
 function onRun(x: TrialsWork, { job }: Run): void {
   const { config, state } = x
   if (x.asked(27, job.name === 'address')) {
@@ -540,26 +563,26 @@ function onRun(x: TrialsWork, { job }: Run): void {
   x.arm(takes, 1000)
 }
 
-/** spec/cluster/models/world.mu:196 */
+/** spec/cluster/models/world.mu:203 */
 function onSynchronized(x: TrialsWork, { cluster }: Synchronized): void {
   const { state } = x
   state.configured = x.wrote(38, labelIn(cluster))
 }
 
-/** spec/cluster/models/world.mu:197 */
+/** spec/cluster/models/world.mu:204 */
 function onReconfigured(x: TrialsWork, { cluster }: Reconfigured): void {
   const { state } = x
   state.configured = x.wrote(39, labelIn(cluster))
 }
 
-/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:199) */
+/** A satellite has no CIB. Its models change the parameters at most once. (spec/cluster/models/world.mu:206) */
 function onEnquire(x: TrialsWork, { defined }: Enquire): void {
   const { state } = x
   state.configured = x.wrote(40, size(defined) === 0 ? '' : 'a')
   state.planned = x.wrote(41, state.configured)
 }
 
-/** spec/cluster/models/world.mu:205 */
+/** spec/cluster/models/world.mu:212 */
 function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   const { config } = x
   x.emit(ParametersCompared$({
@@ -569,12 +592,12 @@ function onCompareParameters(x: TrialsWork, { job }: CompareParameters): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:211 */
+/** spec/cluster/models/world.mu:218 */
 function onTakes(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:212 */
+/** spec/cluster/models/world.mu:219 */
 function onBreak(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(42, state.doing !== null)) return x.refuse(42) // it does nothing
@@ -582,13 +605,13 @@ function onBreak(x: TrialsWork): void {
   finish(x)
 }
 
-/** spec/cluster/models/world.mu:253 */
+/** spec/cluster/models/world.mu:260 */
 function onFail(x: TrialsWork): void {
   const { state } = x
   state.fails = x.wrote(44, true)
 }
 
-/** spec/cluster/models/world.mu:254 */
+/** spec/cluster/models/world.mu:261 */
 function onDie(x: TrialsWork): void {
   const { state } = x
   if (!x.asked(45, state.active)) return x.refuse(45) // it does not run
@@ -598,7 +621,7 @@ function onDie(x: TrialsWork): void {
   reportCondition(x, false)
 }
 
-/** spec/cluster/models/world.mu:261 */
+/** spec/cluster/models/world.mu:268 */
 function onRecover(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(48, state.died)) return x.refuse(48) // it has not died, or the cluster has recovered it
@@ -608,7 +631,7 @@ function onRecover(x: TrialsWork): void {
   x.emit(Activated$({ kind: 'Activated', role: web, most: config.instances }))
 }
 
-/** spec/cluster/models/world.mu:174 */
+/** spec/cluster/models/world.mu:181 */
 function runAddress(x: TrialsWork, job: Job): void {
   const { self, state } = x
   if (x.asked(0, among<string>(job.task, taskStart, taskStop))) {
@@ -633,7 +656,7 @@ function runAddress(x: TrialsWork, job: Job): void {
   }))
 }
 
-/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:190) */
+/** Reports the true state of `web` to `NoNeedlessDisruption`. (spec/cluster/models/world.mu:197) */
 function reportCondition(x: TrialsWork, known: boolean): void {
   const { self, state } = x
   state.hasFailed = x.wrote(2, state.hasFailed || !known)
@@ -647,7 +670,7 @@ function reportCondition(x: TrialsWork, known: boolean): void {
   }))
 }
 
-/** spec/cluster/models/world.mu:217 */
+/** spec/cluster/models/world.mu:224 */
 function finish(x: TrialsWork): void {
   const { config, state } = x
   if (!x.asked(3, state.doing !== null)) return // it was stopped
@@ -664,7 +687,7 @@ function finish(x: TrialsWork): void {
       act(x, job.task)
     }
     if (x.asked(8, job.interval > 0 && state.unconfirmed > 0)) {
-      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '230:22'))
+      state.unconfirmed = x.wrote(9, int(state.unconfirmed - 1, '237:22'))
       if (x.asked(10, state.unconfirmed === 0)) {
         reportCondition(x, true)
       }
@@ -679,7 +702,7 @@ function finish(x: TrialsWork): void {
   } else {}
 }
 
-/** spec/cluster/models/world.mu:241 */
+/** spec/cluster/models/world.mu:248 */
 function act(x: TrialsWork, task: string): void {
   const { config, state } = x
   matched: {
@@ -717,7 +740,7 @@ function act(x: TrialsWork, task: string): void {
   reportCondition(x, true)
 }
 
-/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:204) */
+/** Whether `web` runs with other parameters than the CIB has. (spec/cluster/models/world.mu:211) */
 function outdated({ state }: TrialsReading): boolean {
   return state.definition !== state.configured
 }
@@ -745,58 +768,58 @@ const settingsOfTrials: Settings<TrialsConfig> = {
 }
 
 const sitesOfTrials: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 175, column: 8, text: 'job.task in { taskStart, taskStop }' },
-  /* 1 */ { kind: 'assign', file, line: 176, column: 7, text: 'address := job.task == taskStart', field: 'address' },
-  /* 2 */ { kind: 'assign', file, line: 191, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
-  /* 3 */ { kind: 'when', file, line: 218, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
-  /* 4 */ { kind: 'assign', file, line: 219, column: 5, text: 'doing := None', field: 'doing' },
-  /* 5 */ { kind: 'assign', file, line: 220, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
-  /* 6 */ { kind: 'if', file, line: 223, column: 8, text: 'failing' },
-  /* 7 */ { kind: 'assign', file, line: 224, column: 7, text: 'fails := false', field: 'fails' },
-  /* 8 */ { kind: 'if', file, line: 229, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
-  /* 9 */ { kind: 'assign', file, line: 230, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
-  /* 10 */ { kind: 'if', file, line: 231, column: 10, text: 'unconfirmed == 0' },
-  /* 11 */ { kind: 'where', file, line: 243, column: 15, text: 't == taskStart' },
-  /* 12 */ { kind: 'where', file, line: 244, column: 15, text: 't == taskPromote' },
-  /* 13 */ { kind: 'where', file, line: 245, column: 15, text: 't == taskDemote' },
-  /* 14 */ { kind: 'where', file, line: 246, column: 15, text: 't == taskStop' },
-  /* 15 */ { kind: 'assign', file, line: 249, column: 5, text: 'active := task != taskStop', field: 'active' },
-  /* 16 */ { kind: 'assign', file, line: 250, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
-  /* 17 */ { kind: 'when', file, line: 132, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
-  /* 18 */ { kind: 'assign', file, line: 133, column: 5, text: 'boot := boots', field: 'boot' },
-  /* 19 */ { kind: 'assign', file, line: 134, column: 5, text: 'active := false', field: 'active' },
-  /* 20 */ { kind: 'assign', file, line: 135, column: 5, text: 'promoted := false', field: 'promoted' },
-  /* 21 */ { kind: 'assign', file, line: 136, column: 5, text: 'address := false', field: 'address' },
-  /* 22 */ { kind: 'assign', file, line: 137, column: 5, text: 'definition := ""', field: 'definition' },
-  /* 23 */ { kind: 'assign', file, line: 138, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
-  /* 24 */ { kind: 'when', file, line: 139, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
-  /* 25 */ { kind: 'if', file, line: 144, column: 8, text: 'active' },
-  /* 26 */ { kind: 'assign', file, line: 146, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
-  /* 27 */ { kind: 'if', file, line: 148, column: 8, text: 'job.name == "address"' },
-  /* 28 */ { kind: 'if', file, line: 152, column: 8, text: 'job.name != "web" and job.task != taskStart' },
-  /* 29 */ { kind: 'when', file, line: 155, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
-  /* 30 */ { kind: 'if', file, line: 158, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
-  /* 31 */ { kind: 'if', file, line: 160, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
-  /* 32 */ { kind: 'assign', file, line: 166, column: 5, text: 'doing := Some(job)', field: 'doing' },
-  /* 33 */ { kind: 'if', file, line: 167, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
-  /* 34 */ { kind: 'assign', file, line: 167, column: 53, text: 'definition := planned', field: 'definition' },
-  /* 35 */ { kind: 'if', file, line: 168, column: 8, text: 'job.task != taskMonitor' },
-  /* 36 */ { kind: 'assign', file, line: 169, column: 7, text: 'died := false', field: 'died' },
-  /* 37 */ { kind: 'assign', file, line: 170, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 38 */ { kind: 'assign', file, line: 196, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 39 */ { kind: 'assign', file, line: 197, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
-  /* 40 */ { kind: 'assign', file, line: 200, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
-  /* 41 */ { kind: 'assign', file, line: 201, column: 5, text: 'planned := configured', field: 'planned' },
-  /* 42 */ { kind: 'when', file, line: 213, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
-  /* 43 */ { kind: 'assign', file, line: 214, column: 5, text: 'fails := true', field: 'fails' },
-  /* 44 */ { kind: 'assign', file, line: 253, column: 13, text: 'fails := true', field: 'fails' },
-  /* 45 */ { kind: 'when', file, line: 255, column: 10, text: 'active', reason: 'it does not run' },
-  /* 46 */ { kind: 'assign', file, line: 257, column: 5, text: 'died := true', field: 'died' },
-  /* 47 */ { kind: 'assign', file, line: 258, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
-  /* 48 */ { kind: 'when', file, line: 262, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
-  /* 49 */ { kind: 'assign', file, line: 263, column: 5, text: 'died := false', field: 'died' },
-  /* 50 */ { kind: 'assign', file, line: 264, column: 5, text: 'active := true', field: 'active' },
-  /* 51 */ { kind: 'assign', file, line: 265, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
+  /* 0 */ { kind: 'if', file, line: 182, column: 8, text: 'job.task in { taskStart, taskStop }' },
+  /* 1 */ { kind: 'assign', file, line: 183, column: 7, text: 'address := job.task == taskStart', field: 'address' },
+  /* 2 */ { kind: 'assign', file, line: 198, column: 5, text: 'hasFailed := hasFailed or not known', field: 'hasFailed' },
+  /* 3 */ { kind: 'when', file, line: 225, column: 10, text: 'doing is Some(job)', reason: 'it was stopped' },
+  /* 4 */ { kind: 'assign', file, line: 226, column: 5, text: 'doing := None', field: 'doing' },
+  /* 5 */ { kind: 'assign', file, line: 227, column: 5, text: 'foundDead := foundDead or config.prompt and not active and job.interval > 0', field: 'foundDead' },
+  /* 6 */ { kind: 'if', file, line: 230, column: 8, text: 'failing' },
+  /* 7 */ { kind: 'assign', file, line: 231, column: 7, text: 'fails := false', field: 'fails' },
+  /* 8 */ { kind: 'if', file, line: 236, column: 8, text: 'job.interval > 0 and unconfirmed > 0' },
+  /* 9 */ { kind: 'assign', file, line: 237, column: 7, text: 'unconfirmed := unconfirmed - 1', field: 'unconfirmed' },
+  /* 10 */ { kind: 'if', file, line: 238, column: 10, text: 'unconfirmed == 0' },
+  /* 11 */ { kind: 'where', file, line: 250, column: 15, text: 't == taskStart' },
+  /* 12 */ { kind: 'where', file, line: 251, column: 15, text: 't == taskPromote' },
+  /* 13 */ { kind: 'where', file, line: 252, column: 15, text: 't == taskDemote' },
+  /* 14 */ { kind: 'where', file, line: 253, column: 15, text: 't == taskStop' },
+  /* 15 */ { kind: 'assign', file, line: 256, column: 5, text: 'active := task != taskStop', field: 'active' },
+  /* 16 */ { kind: 'assign', file, line: 257, column: 5, text: 'promoted := task == taskPromote', field: 'promoted' },
+  /* 17 */ { kind: 'when', file, line: 139, column: 10, text: 'boots != boot', reason: 'only the daemon has restarted' },
+  /* 18 */ { kind: 'assign', file, line: 140, column: 5, text: 'boot := boots', field: 'boot' },
+  /* 19 */ { kind: 'assign', file, line: 141, column: 5, text: 'active := false', field: 'active' },
+  /* 20 */ { kind: 'assign', file, line: 142, column: 5, text: 'promoted := false', field: 'promoted' },
+  /* 21 */ { kind: 'assign', file, line: 143, column: 5, text: 'address := false', field: 'address' },
+  /* 22 */ { kind: 'assign', file, line: 144, column: 5, text: 'definition := ""', field: 'definition' },
+  /* 23 */ { kind: 'assign', file, line: 145, column: 5, text: 'hasFailed := false', field: 'hasFailed' },
+  /* 24 */ { kind: 'when', file, line: 146, column: 10, text: 'boots == 0 and self in config.primaries', reason: 'nothing runs after a boot' },
+  /* 25 */ { kind: 'if', file, line: 151, column: 8, text: 'active' },
+  /* 26 */ { kind: 'assign', file, line: 153, column: 25, text: 'planned := labelIn(cluster)', field: 'planned' },
+  /* 27 */ { kind: 'if', file, line: 155, column: 8, text: 'job.name == "address"' },
+  /* 28 */ { kind: 'if', file, line: 159, column: 8, text: 'job.name != "web" and job.task != taskStart' },
+  /* 29 */ { kind: 'when', file, line: 162, column: 10, text: 'job.name == "web"', reason: 'it is stuck' },
+  /* 30 */ { kind: 'if', file, line: 165, column: 25, text: 'other.interval > 0 and job.task in { taskStop, taskDemote } and config.prompt' },
+  /* 31 */ { kind: 'if', file, line: 167, column: 17, text: 'other.interval > 0 and job.task == taskStop' },
+  /* 32 */ { kind: 'assign', file, line: 173, column: 5, text: 'doing := Some(job)', field: 'doing' },
+  /* 33 */ { kind: 'if', file, line: 174, column: 8, text: 'job.task in { taskStart, taskReloadAgent }' },
+  /* 34 */ { kind: 'assign', file, line: 174, column: 53, text: 'definition := planned', field: 'definition' },
+  /* 35 */ { kind: 'if', file, line: 175, column: 8, text: 'job.task != taskMonitor' },
+  /* 36 */ { kind: 'assign', file, line: 176, column: 7, text: 'died := false', field: 'died' },
+  /* 37 */ { kind: 'assign', file, line: 177, column: 7, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 38 */ { kind: 'assign', file, line: 203, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 39 */ { kind: 'assign', file, line: 204, column: 30, text: 'configured := labelIn(cluster)', field: 'configured' },
+  /* 40 */ { kind: 'assign', file, line: 207, column: 5, text: 'configured := if defined == {} then "" else "a"', field: 'configured' },
+  /* 41 */ { kind: 'assign', file, line: 208, column: 5, text: 'planned := configured', field: 'planned' },
+  /* 42 */ { kind: 'when', file, line: 220, column: 10, text: 'doing is Some(_)', reason: 'it does nothing' },
+  /* 43 */ { kind: 'assign', file, line: 221, column: 5, text: 'fails := true', field: 'fails' },
+  /* 44 */ { kind: 'assign', file, line: 260, column: 13, text: 'fails := true', field: 'fails' },
+  /* 45 */ { kind: 'when', file, line: 262, column: 10, text: 'active', reason: 'it does not run' },
+  /* 46 */ { kind: 'assign', file, line: 264, column: 5, text: 'died := true', field: 'died' },
+  /* 47 */ { kind: 'assign', file, line: 265, column: 5, text: 'unconfirmed := 0', field: 'unconfirmed' },
+  /* 48 */ { kind: 'when', file, line: 269, column: 10, text: 'died', reason: 'it has not died, or the cluster has recovered it' },
+  /* 49 */ { kind: 'assign', file, line: 270, column: 5, text: 'died := false', field: 'died' },
+  /* 50 */ { kind: 'assign', file, line: 271, column: 5, text: 'active := true', field: 'active' },
+  /* 51 */ { kind: 'assign', file, line: 272, column: 5, text: 'unconfirmed := 2', field: 'unconfirmed' },
 ]
 
 const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
@@ -822,7 +845,7 @@ const rulesOfTrials: Rules<TrialsConfig, TrialsState> = {
 
 /**
  * Simulates the agent of `web`, whose operations take time, and that of `address`, whose operations end at once. The start of any other
- * resource never ends. (spec/cluster/models/world.mu:89)
+ * resource never ends. (spec/cluster/models/world.mu:96)
  */
 export const Trials: Machine<TrialsConfig, TrialsState, {
   hears: Booted | Planned | Run | Synchronized | Reconfigured | CompareParameters | Break | Fail | Die | Recover,
@@ -832,7 +855,7 @@ export const Trials: Machine<TrialsConfig, TrialsState, {
   kind: 'machine',
   name: 'Trials',
   module: 'cluster/models/world',
-  hash: '29ed4c6385f78240fbb7872828fc0ceb0d8947fbd036d1011622a5adfdf65b76',
+  hash: '57447b11a302e0f801c6d65ef03465938719e6f19c4460a41d425a1b5f8d662b',
   config: settingsOfTrials.fields,
   phases: [],
   state: rulesOfTrials.state,
@@ -909,7 +932,7 @@ function reactOfConsole(name: string): Reaction<ConsoleWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:289 */
+/** spec/cluster/models/world.mu:296 */
 function onCommand(x: ConsoleWork, { wish }: Command): void {
   const { config, self, state } = x
   state.wishes = x.wrote(0, append(state.wishes, wish))
@@ -989,18 +1012,18 @@ function onCommand(x: ConsoleWork, { wish }: Command): void {
   }
 }
 
-/** spec/cluster/models/world.mu:318 */
+/** spec/cluster/models/world.mu:325 */
 function onAnswer(x: ConsoleWork, { id, done: done2 }: Answer): void {
   const { state } = x
   if (x.asked(1, done2 && id > 0)) {
     state.acknowledged = x.wrote(
       2,
-      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '319:66'), '319:59')])),
+      union(state.acknowledged, setOf<Wish>([itemAt(state.wishes, int(id - 1, '326:66'), '326:59')])),
     )
   }
 }
 
-/** spec/cluster/models/world.mu:315 */
+/** spec/cluster/models/world.mu:322 */
 function replace(x: ConsoleWork, given2: Cluster): void {
   const { state } = x
   x.emit(Ask$({
@@ -1010,9 +1033,9 @@ function replace(x: ConsoleWork, given2: Cluster): void {
   }))
 }
 
-/** Each change of parameters has its own label. (spec/cluster/models/world.mu:314) */
+/** Each change of parameters has its own label. (spec/cluster/models/world.mu:321) */
 function relabelled({ config, state }: ConsoleReading): Cluster {
-  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '314:53'))
+  return redefined(config.base, itemAt(List.of<string>('a', 'b', 'c', 'd'), size(state.wishes) - 1, '321:53'))
 }
 
 const settingsOfConsole: Settings<ConsoleConfig> = {
@@ -1026,9 +1049,9 @@ const settingsOfConsole: Settings<ConsoleConfig> = {
 }
 
 const sitesOfConsole: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 290, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
-  /* 1 */ { kind: 'if', file, line: 319, column: 8, text: 'done and id > 0' },
-  /* 2 */ { kind: 'assign', file, line: 319, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
+  /* 0 */ { kind: 'assign', file, line: 297, column: 5, text: 'wishes := append(wishes, wish)', field: 'wishes' },
+  /* 1 */ { kind: 'if', file, line: 326, column: 8, text: 'done and id > 0' },
+  /* 2 */ { kind: 'assign', file, line: 326, column: 26, text: 'acknowledged := acknowledged + { wishes[id - 1] }', field: 'acknowledged' },
 ]
 
 const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
@@ -1043,13 +1066,13 @@ const rulesOfConsole: Rules<ConsoleConfig, ConsoleState> = {
 
 /**
  * Submits the operator's requests, and records which of them were acknowledged.
- * (spec/cluster/models/world.mu:279)
+ * (spec/cluster/models/world.mu:286)
  */
 export const Console: Machine<ConsoleConfig, ConsoleState, { hears: Command | Answer, emits: Ask, messages: never }> = {
   kind: 'machine',
   name: 'Console',
   module: 'cluster/models/world',
-  hash: '48267da3fa64886734e2b0a36604b750823a2c05b5b2e60ce0208b92b64514ca',
+  hash: 'bfd2252f0efa5279f4a647352db248c7d230f2009d8a0157fae77a0824233e0e',
   config: settingsOfConsole.fields,
   phases: [],
   state: rulesOfConsole.state,
@@ -1103,7 +1126,7 @@ function reactOfExecutorRules(name: string): Reaction<ExecutorRulesWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/cluster/models/world.mu:330 */
+/** spec/cluster/models/world.mu:337 */
 function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -1112,13 +1135,13 @@ function onQuorumChanged(x: ExecutorRulesWork, { quorate: now }: QuorumChanged, 
   )
 }
 
-/** spec/cluster/models/world.mu:333 */
+/** spec/cluster/models/world.mu:340 */
 function onRunOfExecutorRules(x: ExecutorRulesWork, { job }: Run, node: NodeId): void {
   const { state } = x
   x.assert(1, 'withQuorum', job.task !== taskStart || has(state.quorate, node))
 }
 
-/** spec/cluster/models/world.mu:334 */
+/** spec/cluster/models/world.mu:341 */
 function onTwice(x: ExecutorRulesWork, node: NodeId): void {
   x.assert(2, 'oneAtATime', false)
 }
@@ -1130,9 +1153,9 @@ const settingsOfExecutorRules: Settings<ExecutorRulesConfig> = {
 }
 
 const sitesOfExecutorRules: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 331, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assert', file, line: 333, column: 49, text: 'job.task != taskStart or node in quorate' },
-  /* 2 */ { kind: 'assert', file, line: 334, column: 53, text: 'false' },
+  /* 0 */ { kind: 'assign', file, line: 338, column: 5, text: 'quorate := if now then quorate + { node } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assert', file, line: 340, column: 49, text: 'job.task != taskStart or node in quorate' },
+  /* 2 */ { kind: 'assert', file, line: 341, column: 53, text: 'false' },
 ]
 
 const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
@@ -1144,12 +1167,12 @@ const rulesOfExecutorRules: Rules<ExecutorRulesConfig, ExecutorRulesState> = {
   draft: (before, write) => produce<ExecutorRulesState, Open<ExecutorRulesState>>(before, write),
 }
 
-/** spec/cluster/models/world.mu:326 */
+/** spec/cluster/models/world.mu:333 */
 export const ExecutorRules: Machine<ExecutorRulesConfig, ExecutorRulesState> = {
   kind: 'monitor',
   name: 'ExecutorRules',
   module: 'cluster/models/world',
-  hash: '7306fc096a870d11f15493238f8bb054bb2dc763042e016f749484e2f63536f1',
+  hash: '8ccb76abd4ee581cf3cd0abe603aff9dc27f4e2d0ca5906d2989053b6d3b9dae',
   config: settingsOfExecutorRules.fields,
   phases: [],
   state: rulesOfExecutorRules.state,

@@ -123,11 +123,11 @@ export type Reunite = Rec & { readonly kind: 'Reunite' }
 
 /**
  * The last fragment of a message arrives, and only this node has the earlier fragments and delivers it.
- * (spec/satellite/models/satellite.mu:85)
+ * (spec/satellite/models/satellite.mu:87)
  */
 export type Straggle = Rec & { readonly kind: 'Straggle' }
 
-/** Identifies a note by its sender and number. (spec/satellite/models/satellite.mu:158) */
+/** Identifies a note by its sender and number. (spec/satellite/models/satellite.mu:160) */
 export type Remark = Rec & { readonly from: NodeId; readonly id: number }
 
 export const LoadShape: EnumShape = {
@@ -205,7 +205,7 @@ const Note$ = maker<Payload>('kind', 'id')
 const Multicast$ = maker<Multicast>('kind', 'payload')
 const Remark$ = maker<Remark>('from', 'id')
 
-/** spec/satellite/models/satellite.mu:190 */
+/** spec/satellite/models/satellite.mu:192 */
 export function comesLater(old: Place | null, new2: Place): boolean {
   if (old === null) return true
   return old.ring.seq < new2.ring.seq ||
@@ -215,14 +215,14 @@ export function comesLater(old: Place | null, new2: Place): boolean {
 
 /**
  * Whether `next` directly follows `one` in the deliveries `all`, if both occur there. If `one` is `None`, `next` must be the first.
- * (spec/satellite/models/satellite.mu:235)
+ * (spec/satellite/models/satellite.mu:237)
  */
 export function follows(all: List<Remark>, one: Remark | null, next: Remark): boolean {
   return !has(toSet(all), next) ||
     (one === null ? size(before(all, next)) === 0 : !has(toSet(all), one) || same(last(before(all, next)), one))
 }
 
-/** spec/satellite/models/satellite.mu:247 */
+/** spec/satellite/models/satellite.mu:249 */
 export function sentBy(n: NodeId, all: List<Remark>): List<Remark> {
   return new List<Remark>(all.items.filter(x2 => x2.from === n))
 }
@@ -232,6 +232,8 @@ export interface OrderConfig {
   /** Ring sequence numbers begin above this value. With `forgets`, they begin at 1 again when a parent restarts. */
   readonly before: number
   readonly forgets: boolean
+  /** A multicast that its ring has not ordered is delivered on the sender's present ring, and not dropped. */
+  readonly carriesOver: boolean
 }
 
 export interface OrderState {
@@ -274,19 +276,19 @@ function reactOfOrder(name: string): Reaction<OrderWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:44 */
+/** spec/satellite/models/satellite.mu:46 */
 function onStart(x: OrderWork): void {
   const { config } = x
   form(x, config.all)
 }
 
-/** spec/satellite/models/satellite.mu:45 */
+/** spec/satellite/models/satellite.mu:47 */
 function onLost(x: OrderWork, { peer }: Lost): void {
   const { state } = x
   if (!x.asked(2, has(keysOf(state.rings), peer))) return x.refuse(2) // it is no parent
   const others = without(
     setOf<NodeId>(
-      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '47:51'))).map(([n, r]) => n),
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '49:51'))).map(([n, r]) => n),
     ),
     setOf<NodeId>([peer]),
   )
@@ -296,7 +298,7 @@ function onLost(x: OrderWork, { peer }: Lost): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:51 */
+/** spec/satellite/models/satellite.mu:53 */
 function onPart(x: OrderWork, { alone }: Part): void {
   const { state } = x
   if (!x.asked(5, size(keysOf(state.rings)) > 1)) return x.refuse(5) // there is no other parent
@@ -304,7 +306,7 @@ function onPart(x: OrderWork, { alone }: Part): void {
   form(x, setOf<NodeId>([alone]))
 }
 
-/** spec/satellite/models/satellite.mu:57 */
+/** spec/satellite/models/satellite.mu:59 */
 function onReunite(x: OrderWork): void {
   const { state } = x
   // the parents are already on one ring
@@ -312,7 +314,7 @@ function onReunite(x: OrderWork): void {
   form(x, keysOf(state.rings))
 }
 
-/** spec/satellite/models/satellite.mu:62 */
+/** spec/satellite/models/satellite.mu:64 */
 function onRejoin(x: OrderWork, peer: NodeId): void {
   const { config, state } = x
   state.rings = x.wrote(7, dropKeys(state.rings, setOf<NodeId>([peer])))
@@ -322,21 +324,27 @@ function onRejoin(x: OrderWork, peer: NodeId): void {
   form(x, union(keysOf(state.rings), setOf<NodeId>([peer])))
 }
 
-/** spec/satellite/models/satellite.mu:78 */
+/** spec/satellite/models/satellite.mu:80 */
 function onCarry(x: OrderWork, { ring, load }: Carry, peer: NodeId): void {
-  const { state } = x
-  if (!x.asked(10, same(get(state.rings, peer), ring))) return x.refuse(10) // the sender is no longer on that ring
+  const { config, state } = x
+  // the sender is no longer on that ring
+  if (!x.asked(
+    10,
+    has(state.rings, peer) && (same(valueAt(state.rings, peer, '81:29'), ring) || config.carriesOver),
+  )) return x.refuse(10)
   x.send(
     Ordered$({ kind: 'Ordered', load, from: peer }),
-    setOf<NodeId>(pairs(state.rings).filter(([n, r]) => same(r, ring)).map(([n, r]) => n)),
+    setOf<NodeId>(
+      pairs(state.rings).filter(([n, r]) => same(r, valueAt(state.rings, peer, '82:72'))).map(([n, r]) => n),
+    ),
   )
 }
 
-/** spec/satellite/models/satellite.mu:68 */
+/** spec/satellite/models/satellite.mu:70 */
 function form(x: OrderWork, view: SortedSet<NodeId>): void {
   const { state } = x
-  state.highest = x.wrote(0, int(state.highest + 1, '69:16'))
-  const ring = Ring$({ rep: min(view, '70:26'), seq: state.highest })
+  state.highest = x.wrote(0, int(state.highest + 1, '71:16'))
+  const ring = Ring$({ rep: min(view, '72:26'), seq: state.highest })
   for (const n of view.items) {
     const along = union(
       only(view, m => get(state.rings, n) !== null && same(get(state.rings, m), get(state.rings, n))),
@@ -352,26 +360,28 @@ const settingsOfOrder: Settings<OrderConfig> = {
     { name: 'all', shape: { kind: 'set', of: { kind: 'node' } }, optional: false },
     { name: 'before', shape: { kind: 'int' }, optional: true },
     { name: 'forgets', shape: { kind: 'bool' }, optional: true },
+    { name: 'carriesOver', shape: { kind: 'bool' }, optional: true },
   ],
   defaults: {
     before: () => 0,
     forgets: () => false,
+    carriesOver: () => false,
   },
   requires: [],
 }
 
 const sitesOfOrder: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 69, column: 5, text: 'highest := highest + 1', field: 'highest' },
-  /* 1 */ { kind: 'assign', file, line: 75, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
-  /* 2 */ { kind: 'when', file, line: 46, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
-  /* 3 */ { kind: 'assign', file, line: 48, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 4 */ { kind: 'if', file, line: 49, column: 8, text: 'others != {}' },
-  /* 5 */ { kind: 'when', file, line: 52, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
-  /* 6 */ { kind: 'when', file, line: 58, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
-  /* 7 */ { kind: 'assign', file, line: 63, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
-  /* 8 */ { kind: 'if', file, line: 64, column: 8, text: 'config.forgets' },
-  /* 9 */ { kind: 'assign', file, line: 64, column: 25, text: 'highest := 0', field: 'highest' },
-  /* 10 */ { kind: 'when', file, line: 79, column: 10, text: 'get(rings, peer) == Some(ring)', reason: 'the sender is no longer on that ring' },
+  /* 0 */ { kind: 'assign', file, line: 71, column: 5, text: 'highest := highest + 1', field: 'highest' },
+  /* 1 */ { kind: 'assign', file, line: 77, column: 5, text: 'rings := rings + { n: ring for n in view }', field: 'rings' },
+  /* 2 */ { kind: 'when', file, line: 48, column: 10, text: 'peer in keys(rings)', reason: 'it is no parent' },
+  /* 3 */ { kind: 'assign', file, line: 50, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 4 */ { kind: 'if', file, line: 51, column: 8, text: 'others != {}' },
+  /* 5 */ { kind: 'when', file, line: 54, column: 10, text: 'size(keys(rings)) > 1', reason: 'there is no other parent' },
+  /* 6 */ { kind: 'when', file, line: 60, column: 10, text: 'size({ r for _, r in rings }) > 1', reason: 'the parents are already on one ring' },
+  /* 7 */ { kind: 'assign', file, line: 65, column: 5, text: 'rings := rings - { peer }', field: 'rings' },
+  /* 8 */ { kind: 'if', file, line: 66, column: 8, text: 'config.forgets' },
+  /* 9 */ { kind: 'assign', file, line: 66, column: 25, text: 'highest := 0', field: 'highest' },
+  /* 10 */ { kind: 'when', file, line: 81, column: 10, text: 'peer in rings and (rings[peer] == ring or config.carriesOver)', reason: 'the sender is no longer on that ring' },
 ]
 
 const rulesOfOrder: Rules<OrderConfig, OrderState> = {
@@ -393,7 +403,7 @@ export const Order: Machine<OrderConfig, OrderState, {
   kind: 'machine',
   name: 'Order',
   module: 'satellite/models/satellite',
-  hash: 'd0ef797f26651bcd5094d61f98af16c26a22b6fa41d5a65d9d14bd1518bc0638',
+  hash: 'ed997ab098fca6968a50a4762fb83a0befe6cd9b896fd641ff3cf4db91463067',
   config: settingsOfOrder.fields,
   phases: [],
   state: rulesOfOrder.state,
@@ -460,7 +470,7 @@ function reactOfOrderPort(name: string): Reaction<OrderPortWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:104 */
+/** spec/satellite/models/satellite.mu:106 */
 function onStartOfOrderPort(x: OrderPortWork): void {
   const { config, state } = x
   if (x.asked(0, state.started)) {
@@ -469,19 +479,19 @@ function onStartOfOrderPort(x: OrderPortWork): void {
   state.started = x.wrote(1, config.rejoins)
 }
 
-/** spec/satellite/models/satellite.mu:108 */
+/** spec/satellite/models/satellite.mu:110 */
 function onTell(x: OrderPortWork, { word: content }: Tell): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Words$({ kind: 'Words', word: content }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:111 */
+/** spec/satellite/models/satellite.mu:113 */
 function onMulticast(x: OrderPortWork, { payload }: Multicast): void {
   const { config, state } = x
   x.send(Carry$({ kind: 'Carry', ring: state.current, load: Plain$({ kind: 'Plain', payload }) }), config.order)
 }
 
-/** spec/satellite/models/satellite.mu:112 */
+/** spec/satellite/models/satellite.mu:114 */
 function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   if (load.kind === 'Words') {
     const { word: content } = load
@@ -492,7 +502,7 @@ function onOrdered(x: OrderPortWork, { load, from: from2 }: Ordered): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:118 */
+/** spec/satellite/models/satellite.mu:120 */
 function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   const { config, self, state } = x
   state.current = x.wrote(2, ring)
@@ -508,7 +518,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
     members,
     total: votes,
     quorum: config.quorum,
-    expected: int(int(2 * config.quorum, '129:17') - 1, '129:17'),
+    expected: int(int(2 * config.quorum, '131:17') - 1, '131:17'),
   }))
   x.emit(SyncDone$({ kind: 'SyncDone', ring }))
   if (x.asked(4, has(config.stragglers, self))) {
@@ -516,7 +526,7 @@ function onFormed(x: OrderPortWork, { ring, along, members }: Formed): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:134 */
+/** spec/satellite/models/satellite.mu:136 */
 function onStraggle(x: OrderPortWork): void {
   const { self } = x
   x.emit(Straggling$({ kind: 'Straggling', now: true }))
@@ -542,11 +552,11 @@ const settingsOfOrderPort: Settings<OrderPortConfig> = {
 }
 
 const sitesOfOrderPort: readonly Site[] = [
-  /* 0 */ { kind: 'if', file, line: 105, column: 8, text: 'started' },
-  /* 1 */ { kind: 'assign', file, line: 106, column: 5, text: 'started := config.rejoins', field: 'started' },
-  /* 2 */ { kind: 'assign', file, line: 119, column: 5, text: 'current := ring', field: 'current' },
-  /* 3 */ { kind: 'if', file, line: 122, column: 8, text: 'self in config.stragglers' },
-  /* 4 */ { kind: 'if', file, line: 132, column: 8, text: 'self in config.stragglers' },
+  /* 0 */ { kind: 'if', file, line: 107, column: 8, text: 'started' },
+  /* 1 */ { kind: 'assign', file, line: 108, column: 5, text: 'started := config.rejoins', field: 'started' },
+  /* 2 */ { kind: 'assign', file, line: 121, column: 5, text: 'current := ring', field: 'current' },
+  /* 3 */ { kind: 'if', file, line: 124, column: 8, text: 'self in config.stragglers' },
+  /* 4 */ { kind: 'if', file, line: 134, column: 8, text: 'self in config.stragglers' },
 ]
 
 const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
@@ -561,7 +571,7 @@ const rulesOfOrderPort: Rules<OrderPortConfig, OrderPortState> = {
 
 /**
  * A parent's interface to the sequencer. It emits the signals of Totem and votequorum.
- * (spec/satellite/models/satellite.mu:88)
+ * (spec/satellite/models/satellite.mu:90)
  */
 export const OrderPort: Machine<OrderPortConfig, OrderPortState, {
   hears: Tell | Multicast | Straggle,
@@ -623,10 +633,10 @@ function reactOfSatelliteTalker(name: string): Reaction<SatelliteTalkerWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:147 */
+/** spec/satellite/models/satellite.mu:149 */
 function onSpeak(x: SatelliteTalkerWork): void {
   const { state } = x
-  state.said = x.wrote(0, int(state.said + 1, '148:13'))
+  state.said = x.wrote(0, int(state.said + 1, '150:13'))
   x.emit(Multicast$({ kind: 'Multicast', payload: Note$({ kind: 'Note', id: state.said }) }))
 }
 
@@ -637,7 +647,7 @@ const settingsOfSatelliteTalker: Settings<SatelliteTalkerConfig> = {
 }
 
 const sitesOfSatelliteTalker: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 148, column: 5, text: 'said := said + 1', field: 'said' },
+  /* 0 */ { kind: 'assign', file, line: 150, column: 5, text: 'said := said + 1', field: 'said' },
 ]
 
 const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState> = {
@@ -651,7 +661,7 @@ const rulesOfSatelliteTalker: Rules<SatelliteTalkerConfig, SatelliteTalkerState>
 
 /**
  * A process that multicasts notes with increasing numbers, also across restarts.
- * (spec/satellite/models/satellite.mu:143)
+ * (spec/satellite/models/satellite.mu:145)
  */
 export const SatelliteTalker: Machine<SatelliteTalkerConfig, SatelliteTalkerState, {
   hears: Speak,
@@ -719,27 +729,27 @@ function reactOfBonds(name: string): Reaction<BondsWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:166 */
+/** spec/satellite/models/satellite.mu:168 */
 function onAttached(x: BondsWork, { parent, bond: epoch }: Attached, node: NodeId): void {
   const { state } = x
   x.assert(0, 'later', comesLater(get(state.bonds, node), epoch))
   state.bonds = x.wrote(1, put(state.bonds, node, epoch))
 }
 
-/** spec/satellite/models/satellite.mu:170 */
+/** spec/satellite/models/satellite.mu:172 */
 function onReached(x: BondsWork, { place: sequence }: Reached, node: NodeId): void {
   const { state } = x
   x.assert(2, 'onwards', comesLater(get(state.reached, node), sequence))
   state.reached = x.wrote(3, put(state.reached, node, sequence))
 }
 
-/** spec/satellite/models/satellite.mu:174 */
+/** spec/satellite/models/satellite.mu:176 */
 function onCrash(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(4, dropKeys(state.reached, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:175 */
+/** spec/satellite/models/satellite.mu:177 */
 function onUnrecorded(x: BondsWork, node: NodeId): void {
   const { state } = x
   state.reached = x.wrote(5, dropKeys(state.reached, setOf<NodeId>([node])))
@@ -752,12 +762,12 @@ const settingsOfBonds: Settings<BondsConfig> = {
 }
 
 const sitesOfBonds: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 167, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
-  /* 1 */ { kind: 'assign', file, line: 168, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
-  /* 2 */ { kind: 'assert', file, line: 171, column: 21, text: 'comesLater(get(reached, node), sequence)' },
-  /* 3 */ { kind: 'assign', file, line: 172, column: 5, text: 'reached[node] := sequence', field: 'reached' },
-  /* 4 */ { kind: 'assign', file, line: 174, column: 22, text: 'reached := reached - { node }', field: 'reached' },
-  /* 5 */ { kind: 'assign', file, line: 175, column: 27, text: 'reached := reached - { node }', field: 'reached' },
+  /* 0 */ { kind: 'assert', file, line: 169, column: 19, text: 'comesLater(get(bonds, node), epoch)' },
+  /* 1 */ { kind: 'assign', file, line: 170, column: 5, text: 'bonds[node] := epoch', field: 'bonds' },
+  /* 2 */ { kind: 'assert', file, line: 173, column: 21, text: 'comesLater(get(reached, node), sequence)' },
+  /* 3 */ { kind: 'assign', file, line: 174, column: 5, text: 'reached[node] := sequence', field: 'reached' },
+  /* 4 */ { kind: 'assign', file, line: 176, column: 22, text: 'reached := reached - { node }', field: 'reached' },
+  /* 5 */ { kind: 'assign', file, line: 177, column: 27, text: 'reached := reached - { node }', field: 'reached' },
 ]
 
 const rulesOfBonds: Rules<BondsConfig, BondsState> = {
@@ -772,7 +782,7 @@ const rulesOfBonds: Rules<BondsConfig, BondsState> = {
 
 /**
  * A satellite's epochs increase, also across restarts. Within one incarnation, so do the sequence numbers of its deliveries.
- * (spec/satellite/models/satellite.mu:161)
+ * (spec/satellite/models/satellite.mu:163)
  */
 export const Bonds: Machine<BondsConfig, BondsState> = {
   kind: 'monitor',
@@ -832,7 +842,7 @@ function reactOfForwarded(name: string): Reaction<ForwardedWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:183 */
+/** spec/satellite/models/satellite.mu:185 */
 function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(
@@ -843,13 +853,13 @@ function onQuorumForwarded(x: ForwardedWork, { verdict }: QuorumForwarded, node:
   )
 }
 
-/** spec/satellite/models/satellite.mu:186 */
+/** spec/satellite/models/satellite.mu:188 */
 function onCrashOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(1, dropKeys(state.quorate, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:187 */
+/** spec/satellite/models/satellite.mu:189 */
 function onUnrecordedOfForwarded(x: ForwardedWork, node: NodeId): void {
   const { state } = x
   state.quorate = x.wrote(2, dropKeys(state.quorate, setOf<NodeId>([node])))
@@ -862,9 +872,9 @@ const settingsOfForwarded: Settings<ForwardedConfig> = {
 }
 
 const sitesOfForwarded: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 184, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
-  /* 1 */ { kind: 'assign', file, line: 186, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
-  /* 2 */ { kind: 'assign', file, line: 187, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 0 */ { kind: 'assign', file, line: 186, column: 5, text: 'quorate := if verdict.quorate then quorate + { node: verdict } else quorate - { node }', field: 'quorate' },
+  /* 1 */ { kind: 'assign', file, line: 188, column: 22, text: 'quorate := quorate - { node }', field: 'quorate' },
+  /* 2 */ { kind: 'assign', file, line: 189, column: 27, text: 'quorate := quorate - { node }', field: 'quorate' },
 ]
 
 const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
@@ -878,7 +888,7 @@ const rulesOfForwarded: Rules<ForwardedConfig, ForwardedState> = {
 
 /**
  * Records the quorum state that each quorate satellite reports to its clients.
- * (spec/satellite/models/satellite.mu:179)
+ * (spec/satellite/models/satellite.mu:181)
  */
 export const Forwarded: Machine<ForwardedConfig, ForwardedState> = {
   kind: 'monitor',
@@ -953,20 +963,20 @@ function reactOfBeyond(name: string): Reaction<BeyondWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:209 */
+/** spec/satellite/models/satellite.mu:211 */
 function onAttachedOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.satellites = x.wrote(0, union(state.satellites, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:210 */
+/** spec/satellite/models/satellite.mu:212 */
 function onMissed(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.missing = x.wrote(1, union(state.missing, setOf<NodeId>([node])))
   state.unsure = x.wrote(2, union(state.unsure, setOf<NodeId>([node])))
 }
 
-/** spec/satellite/models/satellite.mu:214 */
+/** spec/satellite/models/satellite.mu:216 */
 function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   const { state } = x
   state.unsure = x.wrote(3, union(state.unsure, setOf<NodeId>([node])))
@@ -975,7 +985,7 @@ function onCrashOfBeyond(x: BeyondWork, node: NodeId): void {
   }
 }
 
-/** spec/satellite/models/satellite.mu:219 */
+/** spec/satellite/models/satellite.mu:221 */
 function onDeliver(x: BeyondWork, { payload, from: from2 }: Deliver, node: NodeId): void {
   const { state } = x
   if (!x.asked(6, payload.kind === 'Note')) return x.refuse(6) // of process groups
@@ -1004,18 +1014,18 @@ const settingsOfBeyond: Settings<BeyondConfig> = {
 }
 
 const sitesOfBeyond: readonly Site[] = [
-  /* 0 */ { kind: 'assign', file, line: 209, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
-  /* 1 */ { kind: 'assign', file, line: 211, column: 5, text: 'missing := missing + { node }', field: 'missing' },
-  /* 2 */ { kind: 'assign', file, line: 212, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 3 */ { kind: 'assign', file, line: 215, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
-  /* 4 */ { kind: 'if', file, line: 217, column: 8, text: 'node not in satellites' },
-  /* 5 */ { kind: 'assign', file, line: 217, column: 33, text: 'heard := heard - { node }', field: 'heard' },
-  /* 6 */ { kind: 'when', file, line: 220, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
-  /* 7 */ { kind: 'assert', file, line: 223, column: 18, text: 'now not in toSet(mine)' },
-  /* 8 */ { kind: 'assert', file, line: 225, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
-  /* 9 */ { kind: 'assert', file, line: 228, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
-  /* 10 */ { kind: 'assign', file, line: 229, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
-  /* 11 */ { kind: 'assign', file, line: 230, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
+  /* 0 */ { kind: 'assign', file, line: 211, column: 25, text: 'satellites := satellites + { node }', field: 'satellites' },
+  /* 1 */ { kind: 'assign', file, line: 213, column: 5, text: 'missing := missing + { node }', field: 'missing' },
+  /* 2 */ { kind: 'assign', file, line: 214, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 3 */ { kind: 'assign', file, line: 217, column: 5, text: 'unsure := unsure + { node }', field: 'unsure' },
+  /* 4 */ { kind: 'if', file, line: 219, column: 8, text: 'node not in satellites' },
+  /* 5 */ { kind: 'assign', file, line: 219, column: 33, text: 'heard := heard - { node }', field: 'heard' },
+  /* 6 */ { kind: 'when', file, line: 222, column: 10, text: 'payload is Note(id)', reason: 'of process groups' },
+  /* 7 */ { kind: 'assert', file, line: 225, column: 18, text: 'now not in toSet(mine)' },
+  /* 8 */ { kind: 'assert', file, line: 227, column: 21, text: 'forall x in toSet(mine): x.from == from implies x.id < id' },
+  /* 9 */ { kind: 'assert', file, line: 230, column: 7, text: 'node not in satellites or node in unsure or forall _, theirs in heard: follows(theirs, last(mine), now)' },
+  /* 10 */ { kind: 'assign', file, line: 231, column: 5, text: 'heard[node] := append(mine, now)', field: 'heard' },
+  /* 11 */ { kind: 'assign', file, line: 232, column: 5, text: 'unsure := unsure - { node }', field: 'unsure' },
 ]
 
 const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
@@ -1036,7 +1046,7 @@ const rulesOfBeyond: Rules<BeyondConfig, BeyondState> = {
 
 /**
  * Checks the delivery of notes: at most once, in the sender's order, and without unreported gaps on satellites.
- * (spec/satellite/models/satellite.mu:199)
+ * (spec/satellite/models/satellite.mu:201)
  */
 export const Beyond: Machine<BeyondConfig, BeyondState> = {
   kind: 'monitor',
@@ -1091,7 +1101,7 @@ function reactOfWhole(name: string): Reaction<WholeWork> {
     .otherwise(() => ignoring('not handled here'))
 }
 
-/** spec/satellite/models/satellite.mu:244 */
+/** spec/satellite/models/satellite.mu:246 */
 function onMissedOfWhole(x: WholeWork, node: NodeId): void {
   x.assert(0, 'whole', false)
 }
@@ -1103,7 +1113,7 @@ const settingsOfWhole: Settings<WholeConfig> = {
 }
 
 const sitesOfWhole: readonly Site[] = [
-  /* 0 */ { kind: 'assert', file, line: 244, column: 37, text: 'false' },
+  /* 0 */ { kind: 'assert', file, line: 246, column: 37, text: 'false' },
 ]
 
 const rulesOfWhole: Rules<WholeConfig, WholeState> = {
@@ -1115,7 +1125,7 @@ const rulesOfWhole: Rules<WholeConfig, WholeState> = {
 
 /**
  * No satellite is notified of a gap. This holds as long as the parents' replay buffers are large enough.
- * (spec/satellite/models/satellite.mu:243)
+ * (spec/satellite/models/satellite.mu:245)
  */
 export const Whole: Machine<WholeConfig, WholeState> = {
   kind: 'monitor',

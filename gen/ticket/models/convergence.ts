@@ -89,7 +89,7 @@ export const BoothdUpdates: Machine<BoothdUpdatesConfig, BoothdUpdatesState, {
   kind: 'machine',
   name: 'BoothdUpdates',
   module: 'ticket/models/convergence',
-  hash: 'c8d39f9b482c18f632e0b0c628ce438f16ef49798bbffe908912c328154bc314',
+  hash: 'ab9af5d41f54227b10b772cea4cca1258448ce51857e45c69c527c7fc43123ac',
   config: settings.fields,
   phases: [],
   state: rules.state,

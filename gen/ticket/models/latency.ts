@@ -109,7 +109,7 @@ export const Rival: Machine<RivalConfig, RivalState, {
   kind: 'machine',
   name: 'Rival',
   module: 'ticket/models/latency',
-  hash: 'd48bcb04fea098509631f7599841720a5cc50b7ef196f32c0f8202d21c435ca8',
+  hash: '2badaeede08dbb69b6a45f6d78f07b1d20d786edec078be7320c48cd0a6d1058',
   config: settings.fields,
   phases: [],
   state: rules.state,

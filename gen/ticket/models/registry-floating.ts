@@ -205,7 +205,7 @@ export const Successor: Machine<SuccessorConfig, SuccessorState, {
   kind: 'machine',
   name: 'Successor',
   module: 'ticket/models/registry-floating',
-  hash: '85e55a5a5eca4bb38a0a0d793a5adf4aabfb5f6e27c9dd4529ab367ff484e514',
+  hash: '985b13ef7d8ce35c516f09fe26c126bb0acde125d3fe91217d0619a3e3f81a60',
   config: settings.fields,
   phases: [],
   state: rules.state,

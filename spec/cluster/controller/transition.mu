@@ -19,8 +19,8 @@ use cluster/cleanup: ownProbesDue, replacedAgents
 use cluster/reload: comparisonsDue
 use cluster/roster: rosterOf
 use cluster/steps: fencingIn, hostOf, isUnblocked, readySteps, taskOf, unabortable
-use cluster/ticket-loss: mayRunWithoutTicket, isVacated, underDeadman, withoutTicket
-use cluster/versions: identityProtocol, unfencingProtocol
+use cluster/ticket-loss: mayHave, mayRunWithoutTicket, isVacated, underDeadman, withoutTicket
+use cluster/versions: deadManProtocol, identityProtocol, unfencingProtocol
 use cluster/rejoining: unfencingFirst
 use cluster/recheck: nextExpiryIn
 use cluster/nodelist: RosterChanged
@@ -183,8 +183,17 @@ part of Controller {
   routine requestFencing(requests: map<Node, Request>) {
     when requests != fencing else "it goes on"
     fencing := requests
+    if requests == {} { deadManFailed := false }
     emit FencingNeeded(requests)
   }
+
+  /// Whether a failure to fence this node is news for `cluster/planner/dead-man`.
+  fn holdsUpDeadMan(node: Node): bool =
+    ringProtocol >= deadManProtocol
+      and not deadManFailed
+      and node in fencing
+      and exists member in replica.cluster.cib.nodes:
+        isOnline(member) and mayHave(member, underDeadman(replica.cluster.cib))
 
   fn planInput(): PlanInput =
     PlanInput(
@@ -195,6 +204,7 @@ part of Controller {
       startingUp: awaitingNodes,
       hasLeftovers: exists _, report in reports: report.unprobed != {},
       unfencingFailed: unfencingFailed,
+      deadManFailed: deadManFailed,
       rebooting: nodesBeingRebooted(reports),
       inGracePeriod: inGracePeriod,
       doubted: doubted,
@@ -208,7 +218,7 @@ part of Controller {
     let plan = planTransition(input)
     if plan.begins {
       memory := input.memory
-      beginTransition(plan, input.urgent)
+      beginTransition(plan, input.urgent or plan.bypassesFencing)
     } else {
       for _, s in plan.steps {
         if s.command is ClearFailCount(h, name) { clearFailCount(h, name) }

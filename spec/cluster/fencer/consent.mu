@@ -3,9 +3,10 @@
 /// An attempt outlasts its ring, and a call in flight cannot be recalled. A late `on` could thus fall between another node's `off` calls
 /// of two power supplies, or reopen a port that it has closed. A fencer therefore proposes each `on`, and waits for all members to consent.
 /// A member consents once it is not switching the target off, and then begins no such attempt until the fencer has finished. If the fencer
-/// is lost, the members wait until its call must have timed out. They pass that knowledge on to each new ring.
+/// is lost, the members wait until its call must have timed out. They store that knowledge, and pass it on to each new ring.
 ///
-/// `FencersOverlapThrice` and `UnfencingOverlaps` (cluster/models/fence-consent) check this for any order of the calls.
+/// `FencersOverlapThrice` and `UnfencingOverlaps` (cluster/models/fence-consent) check this for any order of the calls, and
+/// cluster/models/late-consent with late messages and kills.
 
 use cluster/fence-devices: consentLasts
 use cluster/fence-scheduler: ConsentAsked, Proposal, SwitchOnTimedOut
@@ -14,6 +15,10 @@ use cluster/fencer: NotSwitchingOff, QuerySwitchingOff, SwitchingOn, SwitchOn, S
 use cluster/messages: Announce, ControllerMessage, ProtocolAgreed, Serving
 
 part of FenceScheduler {
+  durable {
+    /// `currentCalls` and `inheritedCalls`, for the next daemon.
+    storedCalls: set<SwitchOn> = {}
+  }
   state {
     /// Whether this ring has quorum, once all members have reported.
     ringQuorate: bool? = None
@@ -25,13 +30,24 @@ part of FenceScheduler {
     currentCalls: set<SwitchOn> = {}
     /// The calls from earlier rings that may still be in flight.
     inheritedCalls: set<SwitchOn> = {}
+    /// Those of them that an earlier daemon of this node made. Nothing reports their end.
+    orphanedCalls: set<SwitchOn> = {}
+    /// The members that have joined while calls were inherited, until all have reported.
+    newcomers: set<Node> = {}
   }
   timer callTimeout(call: SwitchOn) = 0s
+
+  on start {
+    when storedCalls != {} else "no call was in flight"
+    inherit(storedCalls)
+    publishCalls()
+  }
 
   routine suspendConsent(members: set<Node>) {
     ringQuorate := None
     inherit(currentCalls)
     currentCalls := {}
+    if inheritedCalls != {} { newcomers := newcomers + (members - joined) }
     for node in keys(proposals) {
       proposals[node].awaited := {}
       if not joined - { node } subset members { proposals[node].deserted := true }
@@ -40,15 +56,20 @@ part of FenceScheduler {
   /// The margin allows for the drift of the clocks.
   routine inherit(calls: set<SwitchOn>) {
     inheritedCalls := inheritedCalls + calls
+    orphanedCalls := orphanedCalls + { c for c in calls where c.fencer == self and c.node not in proposed }
     for call in calls { arm callTimeout(call) for (consentLasts + call.timeout * 1ms) * 11 div 10 }
   }
   on callTimeout(call) {
     inheritedCalls := inheritedCalls - { call }
     emit SwitchOnTimedOut(call)
     publishCalls()
+    when call in orphanedCalls else "no report has waited for this call"
+    orphanedCalls := orphanedCalls - { call }
+    reportEnd(call.node)
   }
   routine publishCalls() {
-    emit SwitchingOn(nodes: { c.node for c in currentCalls + inheritedCalls })
+    storedCalls := currentCalls + inheritedCalls
+    emit SwitchingOn(nodes: { c.node for c in storedCalls })
   }
 
   /// This precedes the node's status report, and thus any fencing on the new ring.
@@ -59,6 +80,7 @@ part of FenceScheduler {
   }
   on Serving(quorate) {
     ringQuorate := Some(quorate)
+    newcomers := {}
     for node, proposal in proposals {
       if proposal.awaited == {} { propose(node) }
     }
@@ -92,7 +114,13 @@ part of FenceScheduler {
   on SwitchOnFinished(node) {
     when node in proposed else "no member knows of a call"
     proposed[node] := false
-    if coordinates() { emit Announce(msg: SwitchOnEnded(node)) }
+    reportEnd(node)
+  }
+  /// The report covers all calls of this node for the target, including those of its earlier daemons.
+  routine reportEnd(node: Node) {
+    when coordinates() and get(proposed, node) == Some(false) else "this daemon has not finished any calls"
+    when no c in orphanedCalls: c.node == node else "the call of an earlier daemon may still be in flight"
+    emit Announce(msg: SwitchOnEnded(node))
   }
 
   routine receiveConsent(msg: ControllerMessage, from: Node) {
@@ -108,19 +136,17 @@ part of FenceScheduler {
         from
       )
       SwitchOnsInFlight(ring, calls) where Some(ring) == formed => {
-        inherit(calls - inheritedCalls)
+        // A newcomer may know of a later call that equals an inherited one, so the wait begins again.
+        inherit(if from in newcomers then calls else calls - inheritedCalls)
         publishCalls()
-        for node in {
-          c.node
-          for c in calls
-          where c.fencer == self and get(proposed, c.node) == Some(false)
-        } { emit Announce(msg: SwitchOnEnded(node)) }
+        for node in { c.node for c in calls where c.fencer == self } { reportEnd(node) }
       }
       SwitchOnEnded(node) => {
         let ended = { c for c in currentCalls + inheritedCalls where c.fencer == from and c.node == node }
         for call in ended { cancel callTimeout(call) }
         currentCalls := currentCalls - ended
         inheritedCalls := inheritedCalls - ended
+        orphanedCalls := orphanedCalls - ended
         publishCalls()
       }
       _ => ignore "the message is for another machine, or from an earlier ring"

@@ -57,6 +57,8 @@ signal Kill
 /// Whether all members send this kind of message in a round. Their order does not matter, so a whole round is delivered in one step.
 fn isRound(msg: ControllerMessage): bool =
   msg is RevisionOffer(_, _, _, _)
+    or msg is CommitOffer(_, _)
+    or msg is RevisionStored(_, _)
     or msg is StateReport(_, _)
     or msg is Applied(_, _)
     or msg is OverdueSatellites(_, _, _)

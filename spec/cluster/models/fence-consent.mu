@@ -4,7 +4,7 @@ use totem/types: Regular
 use cluster/fence-levels: Level, Topology
 use cluster/fence-scheduler: FenceScheduler, FencingFailed, SwitchOnTimedOut
 use cluster/fencer: Fencer, Request, CallFenceAgent, FenceAgentResult, FencingOver, QueryTopology, TopologyResult
-use cluster/messages: Announce, Announced, FencingOrdered, ProtocolAgreed, Serving
+use cluster/messages: Announce, Announced, ControllerMessage, FencingOrdered, ProtocolAgreed, Serving
 use cluster/models/abstract-ring: working
 use cluster/models/watchdog: MulticastMessage, DeliverMessage
 use cluster/versions: protocolVersion
@@ -12,8 +12,12 @@ use cluster/versions: protocolVersion
 /// Environment inputs. `Demand`: the members of this node's ring receive a request. `Bar`: this node may not use these devices.
 signal Demand(action: text)
 signal Bar(left: bool, right: bool)
-/// A device has acted.
-signal Acted(device: text, action: text)
+/// A device has acted. The daemon that made an `orphaned` call has been killed since.
+signal Acted(device: text, action: text, orphaned: bool = false)
+/// This node's multicasts queue up from now on. They leave one by one at any later time, on whichever ring the node is then.
+signal HoldMulticasts
+/// The controller takes the target for fenced. It ignores a result that precedes its sender's report.
+signal FencingAccepted
 
 /// Stands in for the controller and the agents.
 machine FencerHost {
@@ -28,7 +32,12 @@ machine FencerHost {
     unreported: set<Node> = {}
     unusable: set<text> = {}
     demanded: bool = false
+    holding: bool = false
+    held: list<ControllerMessage> = []
+    /// The number of held messages that are from earlier rings.
+    outdated: int = 0
   }
+  timer sends = 1s
   timer acts(device: text, action: text) = 1s
 
   on Bar(left, right) {
@@ -38,15 +47,33 @@ machine FencerHost {
   on Regular(members) {
     view := members
     unreported := members
+    outdated := size(held)
     emit ProtocolAgreed(protocol: protocolVersion)
     emit Announce(msg: HasQuorum(now: size(view) > 1))
   }
   on Demand(action) {
-    when size(view) > 1 else "a request needs quorum"
+    when size(view) > 1 and unreported == {} else "a request needs quorum, and the reports of all members"
     emit Announce(msg: RequestSubmitted(id: 0, order: Fence(node: config.target, action: action), base: 0))
   }
-  on Announce(msg) { emit MulticastMessage(payload: msg) }
+  on HoldMulticasts { holding := true }
+  on Announce(msg) {
+    if holding {
+      held := append(held, msg)
+      arm sends
+    } else {
+      emit MulticastMessage(payload: msg)
+    }
+  }
+  /// The controller recognises the reports and requests of an earlier ring, so they are dropped here.
+  on sends {
+    let isStale = outdated > 0 and (held[0] is HasQuorum(_) or held[0] is RequestSubmitted(_, _, _))
+    if not isStale { emit MulticastMessage(payload: held[0]) }
+    held := drop(held, 1)
+    outdated := max(0, outdated - 1)
+    if held != [] { arm sends }
+  }
   on DeliverMessage(payload, from) {
+    if payload is Fenced(_, done, _) and done and from not in unreported { emit FencingAccepted }
     match payload {
       HasQuorum(now) => {
         unreported := unreported - { from }
@@ -89,6 +116,7 @@ monitor Wiring {
     missing: set<Node> = {}
     /// The fencers with a call of `on` in flight, and whether one has outlasted its timeout.
     calling: set<Node> = {}
+    orphans: set<Node> = {}
     overdue: bool = false
   }
   on CallFenceAgent(device, action) at node {
@@ -98,12 +126,17 @@ monitor Wiring {
       missing := missing + { node }
     }
   }
-  on Acted(device, action) at node {
+  on crash at node {
+    orphans := orphans + calling & { node }
     calling := calling - { node }
+    missing := missing - { node }
+  }
+  on Acted(device, action, orphaned) at node {
+    if orphaned { orphans := orphans - { node } } else { calling := calling - { node } }
     off := if action == "off" then off + { device } else off - { device }
     if size(off) == 2 { missing := {} }
   }
-  on SwitchOnTimedOut(call) at node { overdue := overdue or call.fencer in calling }
+  on SwitchOnTimedOut(call) at node { overdue := overdue or call.fencer in calling + orphans }
   on FencingOver(action, done) at node {
     assert reallyOff: not done or action == "on" or node not in missing
     missing := missing - { node }
@@ -131,8 +164,8 @@ monitor Confinement {
   state {
     confined: bool = false
   }
-  on Announced(msg) at node {
-    if msg is Fenced(_, done, _) and done and node == 3 { confined := true }
+  on FencingAccepted at node {
+    if node == 3 { confined := true }
   }
   on FencingOrdered(request) at node {
     if request.action == "on" { confined := false }

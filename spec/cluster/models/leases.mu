@@ -3,7 +3,7 @@
 use policy/ocf: taskDemote, taskStop
 use cluster/models/cibs: promotionTicketed, sized, ticketed, unpromoted, withStuck
 use cluster/models/world: Controlled, Fail, Command, OperatorRequest
-use cluster/models/abstract-ring: Rooms, DaemonExited, Unplug, Kill
+use cluster/models/abstract-ring: Rooms, DaemonExited, Gone, Unplug, Kill
 use cluster/models/combined-faults: ClusterGuarantees
 
 /// A lease that is not renewed expires, even if the node that requested it is lost.
@@ -146,4 +146,39 @@ model LeaseAtStartup of ClusterGuarantees {
   always fencesLater: 1.awaitingNodes implies 2 not in keys(1.Controller.fencing)
   sometimes waits: 1.up and 1.awaitingNodes and 1.active
   expect holds, distinct 218
+}
+
+/// The only node of a site cannot fence itself, so it stops the resource, even beside an action that never ends.
+model DeadManUnfenceable of LeaseBesideStuck {
+  nodes members {
+    RoomPort { unwired: { 1 } },
+    Controller { initial: ticketed(sized(1), "fence") },
+    Console { base: withStuck(ticketed(sized(1), "fence")) }
+  }
+  expect holds, distinct 490
+}
+
+/// The stop fails too. It is not repeated, and the fencing is still wanted.
+model DeadManStopFails of DeadManUnfenceable {
+  nodes members { Trials { broken: { taskStop } } }
+  leadsTo stops: 1.Trials.hasFailed ~> 1.doing == None
+  always keepsFencing: 1.active and 1.replica.cluster.cib.tickets == {} implies 1 in 1.Controller.fencing
+  expect holds, distinct 473
+}
+
+/// Neither node of a pair can be fenced, and either may be lost. The primary of a clone with notifications is demoted all the same.
+model DeadManBesideLostNode of ClusterGuarantees {
+  nodes members: 2 {
+    RoomPort { room: 3, quorum: 1, all: 2, unwired: { 1, 2 } },
+    Controller { initial: promotionTicketed(sized(2), true) },
+    Trials { instances: 2 }
+  }
+  world {
+    links stream, notice Gone, one order
+    gone after DaemonExited
+    operator Command(wish in { Lease }) at { 1 } <= 1
+    operator Unplug(node in { 1, 2 }) at room <= 1
+  }
+  leadsTo stops for n in members: n.up and n.Trials.promoted ~> not n.up or not n.Trials.promoted
+  expect holds, distinct 5_991
 }

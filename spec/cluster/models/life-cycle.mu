@@ -28,8 +28,8 @@ use policy/cib: Location
 
 /// What happens to a node before its next start. `Renamed`: its machine is called `z`. `Replaced`: a new machine `z` takes its id, and
 /// the old one runs on. `Misnamed`: its file swaps its name with that of node 1. `Rekeyed`: it gets a new key. The other cases are its
-/// state folder: that of a cluster with another key, that of one with the very same files, or a damaged one.
-type Overhaul = Renamed | Replaced | Misnamed | Rekeyed | ForeignFolder | TwinFolder | DamagedFolder
+/// state folder: that of a cluster with another key, that of one with the very same files, a damaged one, or an empty one.
+type Overhaul = Renamed | Replaced | Misnamed | Rekeyed | ForeignFolder | TwinFolder | DamagedFolder | EmptyFolder
 signal Prepare(overhaul: Overhaul)
 
 /// An export whose nodes are right, have other ids, include a retired machine, or lack a member. The last sets `maintenance-mode`.
@@ -103,6 +103,8 @@ machine Installation {
     /// The overhaul before the first start.
     first: Overhaul? = None
     dynamic: bool = false
+    /// No configuration fits on the disk.
+    full: bool = false
   }
   durable {
     name: text = machines[self]
@@ -145,13 +147,15 @@ machine Installation {
       disk := Some(storedAs(exported(Current) with { source: "staging" }, highest))
       diskHome := Some(if overhaul == TwinFolder then shopHome else shopHome with { keys: { "other key" } })
     }
-    if overhaul in { Replaced, DamagedFolder } {
+    if overhaul in { Replaced, DamagedFolder, EmptyFolder } {
       disk := None
       diskHome := None
       damaged := overhaul == DamagedFolder
     }
   }
-  on SaveCib(stored) { disk := Some(stored) }
+  on SaveCib(stored) {
+    if not config.full { disk := Some(stored) }
+  }
   on SaveHome(home) { diskHome := Some(home) }
   on FirstCib { describe() }
   on Synchronized { describe() }
@@ -416,4 +420,28 @@ model RekeyedCluster of ForeignJoiner {
   sometimes setAside: true
   always adopted: forall n in alive: n.discarded == [] and (size(alive) == 1 or not n.wantsCib)
   expect holds, distinct 176
+}
+
+/// Node 3 hangs with the resource. The others are installed again, with a dynamic nodelist and a first CIB that lacks node 3.
+model RebuiltCluster {
+  nodes 3 of InstalledNode {
+    Installation { dynamic: true },
+    Nodelist { listing: dynamicList },
+    Controller { initial: exported(Fewer) with { source: "first" } }
+  }
+  world {
+    views View, Multicast, Deliver
+    restarts
+    schedule {
+      run Prepare(overhaul: EmptyFolder) at 1
+      run Prepare(overhaul: EmptyFolder) at 2
+      crash 3
+      crash 1
+      crash 2
+    }
+  }
+  monitors Machines, SoundPlans
+  within fewRings: forall n in nodes: n.highest <= 8
+  sometimes rebuilt: Machines.running == { "a" } and 1.replica.cluster.source == "first"
+  expect holds, distinct 336
 }

@@ -66,7 +66,7 @@ model UnfencingInCycle of ClusterGuarantees {
   }
   monitors ActiveOnce, NoEndlessNotifying, SoundPlans
   sometimes serves: 1.idle and 1.address
-  expect holds, distinct 605_111
+  expect holds, distinct 816_691
 }
 
 /// An unmanaged resource is stopped and started by hand, and is then managed again.

@@ -5,7 +5,7 @@ use cluster/properties: SoundPlans, ActiveOnce, FencedIsOff
 use cluster/remote-executor: ShutDownSatellite
 use cluster/steps: inFlight, taskOf
 use cluster/models/world: Command, OperatorRequest
-use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, Part, Kill
+use cluster/models/abstract-ring: Rooms, Gone, DaemonExited, LoseToken, Part, Kill
 use cluster/models/remote-world: Adopting, Outposts, OnSatellite, Snap, Isolate, Reconnect, besideSatellite,
   withSatellite
 
@@ -148,4 +148,44 @@ model RemoteRestarts of RemoteRules {
   sometimes found:
     not OnSatellite.stopped and not OnSatellite.shot and forall m in members: m.serial == 3 and m.Controller.idle
   expect holds, distinct 241_485
+}
+
+/// Commands and reports of an earlier session arrive late: during a restart of the resource, the connection breaks and a new ring forms.
+model RemoteLateMessages of RemoteInFlight {
+  nodes members: 1 {
+    RoomPort { quorum: 1 },
+    Controller { initial: withSatellite(1) },
+    Console { base: withSatellite(1) }
+  }
+  world {
+    operator LoseToken(node in { 3 }) at room <= 1
+  }
+  always agreed: true
+  expect holds, distinct 17_096
+}
+
+/// Either daemon is killed during that restart, and its messages arrive afterwards.
+model RemoteLateAndKilled of RemoteLateMessages {
+  world {
+    gone after DaemonExited
+    restarts
+    operator LoseToken(node in { 3 }) at room <= 0
+    operator Kill at { 1, 3 } <= 1
+    operator Snap at satellite <= 0
+  }
+  fair weak deliver, timers, restarts
+  leadsTo restarted: true ~> true
+  always unfenced: true
+  expect holds, distinct 133_271
+}
+
+/// The parent is cut off during that restart, and its commands arrive after another member has adopted the satellite.
+model RemoteFormerParent of RemoteInFlight {
+  nodes members { RoomPort { tieBreaker: Some(4) } }
+  world {
+    gone after DaemonExited
+    operator Snap at satellite <= 0
+    operator Part(alone in { 3 }) at room <= 1
+  }
+  expect holds, distinct 26_797
 }

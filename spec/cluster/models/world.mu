@@ -18,6 +18,8 @@ use cluster/fencer: Fencer
 use cluster/leases: Leases
 use cluster/remote-messages: RequestState
 use cluster/replication: Replicator, Stored, CibLoaded, SaveCib
+use cluster/replication/commits: CommitStateLoaded, SaveCommitState
+use cluster/revisions: CommitState
 use cluster/models/cibs: cluster, redefined, unmanaged, withOption
 use cluster/models/abstract-ring: Booted, Kill, RoomPort
 
@@ -55,8 +57,13 @@ machine FragileDisk {
   durable {
     latest: Stored? = None
     previous: Stored? = None
+    latestCommit: CommitState? = None
   }
-  on start { emit CibLoaded(stored: latest) }
+  on start {
+    emit CibLoaded(stored: latest)
+    if latestCommit is Some(commit) { emit CommitStateLoaded(commit) }
+  }
+  on SaveCommitState(commit) { latestCommit := commit }
   on SaveCib(stored) {
     previous := latest
     latest := Some(stored)

@@ -4,6 +4,7 @@ use cluster/fencer: Fencer
 use cluster/models/fencer: FencerAbilities, FencerDelayed
 use cluster/fence-scheduler: FenceScheduler
 use cluster/models/fence-consent: FencersOverlapThrice, SplitReboot, Unfencing, UnfencingOverlaps
+use cluster/models/late-consent: ConsentKilled, ConsentLateMessages, ConsentWitnessesKilled
 use cluster/fence-history: FenceHistory
 use cluster/models/sbd: SbdAnnounced, SbdAnnouncements
 use cluster/watchdog: Watchdog, WatchdogWitness
@@ -104,7 +105,7 @@ mutant ForgetsLostCall of FenceScheduler on UnfencingOverlaps {
 
 /// A member that joins does not learn of the calls in flight.
 mutant KeepsCallsToItself of FenceScheduler on UnfencingOverlaps {
-  change `inherit(calls - inheritedCalls)` to ``
+  change `inherit(if from in newcomers then calls else calls - inheritedCalls)` to ``
   caught by staysIsolated
 }
 
@@ -130,4 +131,22 @@ mutant IgnoresOnTarget of Fencer on Unfencing {
 mutant LeavesSupplyOff of Fencer on SplitReboot {
   change `leftOff(c.device) in succeeded` to `false`
   caught by restored
+}
+
+/// The end of a daemon's own call also ends the wait for the call of its predecessor.
+mutant EndsOrphanedCall of FenceScheduler on ConsentKilled {
+  change `no c in orphanedCalls: c.node == node` to `true`
+  caught by staysIsolated
+}
+
+/// A restarted daemon forgets the calls to which it has consented.
+mutant ForgetsCallsAtRestart of FenceScheduler on ConsentWitnessesKilled {
+  change `inherit(storedCalls)` to ``
+  caught by staysIsolated
+}
+
+/// A consent from an earlier ring counts.
+mutant CountsOldConsent of FenceScheduler on ConsentLateMessages {
+  change `Some(ring) == formed and own.fencer == self` to `own.fencer == self`
+  caught by consented
 }

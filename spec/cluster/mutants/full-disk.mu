@@ -5,7 +5,7 @@ use cluster/models/full-disk: DiskFills, DiskIsFull
 
 /// A member confirms an edit that it holds only in memory.
 mutant ConfirmsUnstored of Replicator on DiskFills {
-  change `config.checksStorage and changesConfiguration(order)` to `false`
+  change `config.checksStorage and isChange` to `false`
   caught by acknowledgedIsStored
 }
 

@@ -2,8 +2,8 @@
 
 use cluster/controller: Controller
 use cluster/replication: Replicator
-use cluster/models/life-cycle: SuppliedWithoutNode, OldExports, StoredOldName, StoredOtherIds, Overhauls,
-  RemovedInMaintenance, ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders
+use cluster/models/life-cycle: RebuiltCluster, SuppliedWithoutNode, OldExports, StoredOldName, StoredOtherIds,
+  Overhauls, RemovedInMaintenance, ForeignJoiner, ForeignJoinerMixed, TwinJoiner, DamagedFolders
 
 /// A restored export keeps its own ids and names.
 mutant TrustsExport of Replicator on OldExports {
@@ -13,7 +13,7 @@ mutant TrustsExport of Replicator on OldExports {
 
 /// Two machines act as one node of the stored CIB.
 mutant TrustsStoredCib of Replicator on StoredOtherIds {
-  change `correct(given, {})` to `given`
+  change `correct(given, founders)` to `given`
   caught by oneNodeEach
 }
 
@@ -43,7 +43,7 @@ mutant RemovesWithUnmanaged of Controller on RemovedInMaintenance {
 
 /// The revisions of two clusters are compared.
 mutant ComparesForeignRevisions of Replicator on ForeignJoiner {
-  change `offers - outsiders` to `offers`
+  change `offers - excluded` to `offers`
   caught by ownCibOnly
 }
 
@@ -69,4 +69,10 @@ mutant FallsBackOnFirstCib of Replicator on DamagedFolders {
 mutant SuppliesFewerNodes of Replicator on SuppliedWithoutNode {
   change `correct(given, listedRingNodes())` to `given`
   caught by keepsListed
+}
+
+/// With a dynamic nodelist, a first CIB gets only the nodes that join, as in protocol 9.
+mutant FoundsWithoutAbsentNodes of Replicator on RebuiltCluster {
+  change `protocol >= foundingProtocol` to `false`
+  caught by once
 }

@@ -5,8 +5,8 @@ use cluster/fencer: Fencer
 use cluster/remote-executor: RemoteExecutor
 use cluster/models/remote-fencing: RemoteFencedAcrossRings, RemoteFencedAgain, RemoteFencedOnce
 use cluster/remote-nodes: RemoteNodes
-use cluster/models/remote: RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned, RemoteReturnsAfterOrder,
-  RemoteUnrelated
+use cluster/models/remote: RemoteFormerParent, RemoteInFlight, RemoteLeaves, RemoteLoss, RemoteOrphaned,
+  RemoteReturnsAfterOrder, RemoteUnrelated
 
 /// A satellite is fenced because its parent has died.
 mutant RemoteWithoutGrace of RemoteNodes on RemoteOrphaned {
@@ -72,4 +72,10 @@ mutant RemoteLeavesAtOnce of RemoteExecutor on RemoteLeaves {
 mutant GrantsSecondGrace of RemoteNodes on RemoteFencedAgain {
   change `switchedOff := switchedOff + { node }` to ``
   caught by prompt
+}
+
+/// The satellite executes a command of an earlier session.
+mutant ObeysEarlierSession of RemoteExecutor on RemoteFormerParent {
+  change `sessionValid and currentParent == Some(peer) and session == Some(theirs)` to `true`
+  caught by startedOnce
 }

@@ -13,7 +13,7 @@ use cluster/edits: noEdits
 use cluster/nodelist: RosterChanged
 use cluster/properties: Revised
 use cluster/revisions: Revision, extended, unused
-use cluster/versions: identityProtocol
+use cluster/versions: foundingProtocol, identityProtocol
 
 /// What a node knows of itself. `cluster` identifies the cluster of its current CIB, and `named` is that CIB's `cluster-name`.
 /// `damaged`: the state folder shows that a stored state was lost.
@@ -51,6 +51,8 @@ part of Replicator {
     names: NodeNames = {}
     /// The members that the CIB must have. With a dynamic nodelist, `cluster/nodelist` adds them instead.
     joining: set<Node> = {}
+    /// The result of `foundingNodes` when the ring chose its configuration.
+    founders: set<Node> = {}
     /// The members whose revisions do not count.
     outsiders: set<Node> = {}
     /// The ring waits for `SupplyCib`, and has the quorum for it.
@@ -60,7 +62,8 @@ part of Replicator {
 
   on HomeLoaded(home: stored) { home := Some(stored) }
   on QuorumChanged(quorate) {
-    if description != None { hasQuorum := quorate }
+    if description != None or config.tracksCommits { hasQuorum := quorate }
+    recordUse()
   }
   on Described(description: now) {
     description := Some(now)
@@ -181,6 +184,13 @@ part of Replicator {
     }
     return listed
   }
+
+  /// The nodes that a first CIB must have: a listed machine may still run resources of a cluster whose other nodes were installed again.
+  fn foundingNodes(): set<Node> =
+    if protocol >= foundingProtocol and revision().ring.seq == 0 then listedRingNodes() else {}
+  /// They do not count as a change, so that this CIB still yields to the one that such a machine has stored (see `cluster/provenance`).
+  fn foundingConfiguration(): Configuration =
+    if founders == {} then configuration() else corrected(configuration(), founders)
 
   routine agreeOnNames(cluster: Cluster) {
     when identifies() else "the ring takes the CIB's names as given"

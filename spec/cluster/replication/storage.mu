@@ -78,11 +78,11 @@ part of Replicator {
   }
 
   /// Confirms an applied request to its sender. A change of the configuration must be on disk first.
-  routine reportApplied(id: int, order: ClusterRequest, asker: Node) {
-    if config.checksStorage and changesConfiguration(order) {
-      emit CheckStored(request: RequestKey(ring: synced, asker: asker, id: id))
+  routine reportApplied(request: RequestKey, isChange: bool) {
+    if config.checksStorage and isChange {
+      emit CheckStored(request)
     } else {
-      emit Announce(msg: Applied(asker, id))
+      emit Announce(msg: Applied(asker: request.asker, id: request.id))
     }
   }
   on StoredChecked(request, stored) {

@@ -84,6 +84,21 @@ scenario "a ring of protocol 8 switches on without consent" on ScriptedFenceSche
   expect emitted(SwitchOnDecided) == [SwitchOnDecided(2, allowed: true)] and emitted(Announce) == []
 }
 
+const lostCall: SwitchOn = powerOn with { fencer: 3, timeout: 60_000 }
+
+scenario "the wait for a lost member's call begins again if a newcomer reports an equal one" on ScriptedFenceScheduler {
+  run Regular(firstRing, { 1, 4 }) at 1
+  run Announced(SwitchOnsInFlight(firstRing, { lostCall }), from: 4) at 1
+  settle for 50s
+  run Regular(nextRing, { 1, 4, 5 }) at 1
+  run Announced(SwitchOnsInFlight(nextRing, { lostCall }), from: 5) at 1
+  settle for 50s
+  expect 1.inheritedCalls == { lostCall }
+  run Announced(SwitchOnsInFlight(nextRing, { lostCall }), from: 4) at 1
+  settle for 50s
+  expect 1.inheritedCalls == {}
+}
+
 /// The deadline of `ScriptedWatchdog` is 44 s.
 fn watched(nodes: int, timeout: int): Cluster {
   var cluster = sized(nodes)

@@ -33,6 +33,8 @@ machine Order {
     /// Ring sequence numbers begin above this value. With `forgets`, they begin at 1 again when a parent restarts.
     before: int = 0
     forgets: bool = false
+    /// A multicast that its ring has not ordered is delivered on the sender's present ring, and not dropped.
+    carriesOver: bool = false
   }
   durable {
     highest: int = config.before
@@ -76,8 +78,8 @@ machine Order {
   }
 
   on Carry(ring, load) from peer {
-    when get(rings, peer) == Some(ring) else "the sender is no longer on that ring"
-    send Ordered(load, from: peer) to { n for n, r in rings where r == ring }
+    when peer in rings and (rings[peer] == ring or config.carriesOver) else "the sender is no longer on that ring"
+    send Ordered(load, from: peer) to { n for n, r in rings where r == rings[peer] }
   }
 }
 

@@ -60,7 +60,7 @@ export function machineConfigs(
       answersStaleJoins: false,
     },
     Totempg: { wire: true, netmtu: packetSizes(conf)[usableKnet(conf) ? 'knet' : 'udpu'] },
-    Replicator: { comparesDigests: true, checksStorage: true },
+    Replicator: { comparesDigests: true, checksStorage: true, tracksCommits: true },
     Sync: { services: setOf([2, 5]) },
     // Four times the largest message, as corosync queues (MESSAGE_QUEUE_MAX).
     Cpg: { enabled: true, underWay: 4 * 2 ** 20 },

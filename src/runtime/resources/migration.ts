@@ -7,11 +7,16 @@ import { decode, encode, type Json } from '../../trace/values.ts'
 import type { Stored } from '../host/store.ts'
 import { clusterOf, nameIn, withEncryptedSource } from './cluster.ts'
 
-/** Upgrades the stored state of earlier releases, none of which recorded its home. */
+/** Upgrades the stored state of earlier releases, which may lack the home, the commit state and the calls of `on`. */
 export function withCurrentCib(stored: Stored): Stored | string {
   const now = withConfiguration(stored)
   if (typeof now === 'string' || !now.CibStore) return now
-  return { ...now, CibStore: { ...now.CibStore, recordedHome: stored.CibStore?.recordedHome ?? null } }
+  const { recordedHome = null, recordedCommit = null } = stored.CibStore ?? {}
+  return {
+    ...now,
+    CibStore: { ...now.CibStore, recordedHome, recordedCommit },
+    FenceScheduler: { storedCalls: [], ...now.FenceScheduler },
+  }
 }
 
 /** Format 1 was the controller's replica, status included. */

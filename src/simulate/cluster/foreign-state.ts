@@ -43,6 +43,7 @@ export function plantForeignState(world: World, machine: Machine, twin: boolean)
     Evs: { stored: ring.seq },
     CibStore: {
       stored: rec({ current, discarded: new List([]) }),
+      recordedCommit: null,
       recordedHome: rec({ ...replicator.home, firstCib: 'other', ...(!twin && { keys: setOf(['other']) }) }),
     },
     Controller: { seen: mapOf(members.map(({ id }) => [id, ring.seq] as const)) },

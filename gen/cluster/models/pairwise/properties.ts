@@ -214,7 +214,7 @@ export const Restraint: Machine<RestraintConfig, RestraintState> = {
   kind: 'monitor',
   name: 'Restraint',
   module: 'cluster/models/pairwise/properties',
-  hash: '3523cbbffc5f4d6dfc77ea39f58f8ef05dbb3dba0ea4d15938f7e2c5d718b1af',
+  hash: 'dcbb1ae43308268246f5e02ca904b9d88e84f595776c73e38c4d13a789da8350',
   config: settings.fields,
   phases: [],
   state: rules.state,

@@ -1,0 +1,73 @@
+// Written by `npm run gen` from spec/cluster/replication/commits.mu. Do not edit.
+
+import type { NodeId } from '../../../src/core/machine.ts'
+import { keepPairs } from '../../../src/core/ops.ts'
+import type { RecordShape } from '../../../src/core/shape.ts'
+import { type Rec, type SortedMap, maker } from '../../../src/core/value.ts'
+import { type RequestKey, RequestKeyShape } from '../../cluster/replication/storage.ts'
+import { type CommitState, CommitStateShape, type Revision, RevisionShape, older } from '../../cluster/revisions.ts'
+
+/**
+ * Keeps a change that only a lost node has stored from taking effect when that node returns.
+ *
+ * Agents and operators rely on the CIB that a quorate ring uses. DRBD's handler, for example, resumes writes when it finds its ban
+ * there, so an earlier removal of the ban must not appear afterwards. But the later ring cannot simply win: where quorums do not
+ * intersect, it may lack an acknowledged change. The two cases are told apart as follows.
+ *
+ * Each member multicasts `RevisionStored` for a new revision. When all have, each stores it as *committed*, and only then sends `Applied`.
+ * All members of a ring thus know that an acknowledged change is committed. A revision that is newer than every committed one is
+ * *abandoned* if a later quorate ring has used another, and a new ring does not choose it.
+ *
+ * cluster/models/commits checks that no such change returns (`neverRevived`), and that no acknowledged one is dropped (`neverReverted`).
+ */
+
+/** From the store at startup, and to it. (spec/cluster/replication/commits.mu:19) */
+export type CommitStateLoaded = Rec & { readonly kind: 'CommitStateLoaded'; readonly commit: CommitState }
+
+/** spec/cluster/replication/commits.mu:20 */
+export type SaveCommitState = Rec & { readonly kind: 'SaveCommitState'; readonly commit: CommitState | null }
+
+/**
+ * An applied request whose `Applied` waits until `revision` is committed.
+ * (spec/cluster/replication/commits.mu:23)
+ */
+export type Uncommitted = Rec & { readonly request: RequestKey; readonly revision: Revision }
+
+export const CommitStateLoadedShape: RecordShape = {
+  kind: 'record',
+  name: 'CommitStateLoaded',
+  tag: true,
+  fields: [{ name: 'commit', shape: CommitStateShape }],
+}
+
+export const SaveCommitStateShape: RecordShape = {
+  kind: 'record',
+  name: 'SaveCommitState',
+  tag: true,
+  fields: [{ name: 'commit', shape: { kind: 'option', of: CommitStateShape } }],
+}
+
+export const UncommittedShape: RecordShape = {
+  kind: 'record',
+  name: 'Uncommitted',
+  tag: false,
+  fields: [{ name: 'request', shape: RequestKeyShape }, { name: 'revision', shape: RevisionShape }],
+}
+
+const CommitState$ = maker<CommitState>('revision', 'committed', 'usedOn')
+
+/**
+ * The state of a revision of which nothing is recorded, and which may therefore have been acknowledged.
+ * (spec/cluster/replication/commits.mu:26)
+ */
+export function presumedCommitted(revision: Revision): CommitState {
+  return CommitState$({ revision, committed: revision, usedOn: revision.ring.seq })
+}
+
+/**
+ * The members that have every committed revision, or one that wins against it.
+ * (spec/cluster/replication/commits.mu:30)
+ */
+export function upToDate(states: SortedMap<NodeId, CommitState>): SortedMap<NodeId, CommitState> {
+  return keepPairs(states, (n, one) => !states.values.some(other => older(one.revision, other.committed)))
+}

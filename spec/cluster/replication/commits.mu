@@ -1,0 +1,148 @@
+/// Keeps a change that only a lost node has stored from taking effect when that node returns.
+///
+/// Agents and operators rely on the CIB that a quorate ring uses. DRBD's handler, for example, resumes writes when it finds its ban
+/// there, so an earlier removal of the ban must not appear afterwards. But the later ring cannot simply win: where quorums do not
+/// intersect, it may lack an acknowledged change. The two cases are told apart as follows.
+///
+/// Each member multicasts `RevisionStored` for a new revision. When all have, each stores it as *committed*, and only then sends `Applied`.
+/// All members of a ring thus know that an acknowledged change is committed. A revision that is newer than every committed one is
+/// *abandoned* if a later quorate ring has used another, and a new ring does not choose it.
+///
+/// cluster/models/commits checks that no such change returns (`neverRevived`), and that no acknowledged one is dropped (`neverReverted`).
+
+use cluster/messages: Announce, ClusterRequest, Configuration
+use cluster/replication/storage: RequestKey, changesConfiguration
+use cluster/revisions: CommitState, Revision, descends, older
+use cluster/versions: commitProtocol
+
+/// From the store at startup, and to it.
+signal CommitStateLoaded(commit: CommitState)
+signal SaveCommitState(commit: CommitState?)
+
+/// An applied request whose `Applied` waits until `revision` is committed.
+type Uncommitted = { request: RequestKey, revision: Revision }
+
+/// The state of a revision of which nothing is recorded, and which may therefore have been acknowledged.
+fn presumedCommitted(revision: Revision): CommitState =
+  CommitState(revision: revision, committed: revision, usedOn: revision.ring.seq)
+
+/// The members that have every committed revision, or one that wins against it.
+fn upToDate(states: map<Node, CommitState>): map<Node, CommitState> =
+  { n: one for n, one in states where no _, other in states: older(one.revision, other.committed) }
+
+part of Replicator {
+  state {
+    commitState: CommitState? = None
+    /// The members' states when this ring formed.
+    commitOffers: map<Node, CommitState> = {}
+    /// This ring has chosen its configuration, and all its members track commits.
+    committing: bool = false
+    /// The revision that this node has last multicast on this ring, and those that have been delivered.
+    reportedRevision: Revision? = None
+    storedRevisions: map<Node, Revision> = {}
+    uncommitted: list<Uncommitted> = []
+  }
+
+  /// An earlier release may have changed the CIB since the state was stored.
+  on CommitStateLoaded(commit) {
+    if loaded != [] and commit.revision == revision() { commitState := Some(commit) }
+  }
+  fn ownCommitState(): CommitState = commitState ?? presumedCommitted(revision())
+  routine storeCommitState(now: CommitState?) {
+    when now != commitState else "the value is unchanged"
+    commitState := now
+    emit SaveCommitState(commit: now)
+  }
+
+  // ---------------------------------------------------------------- a new ring
+
+  routine forgetCommitRound() {
+    commitOffers := {}
+    committing := false
+    reportedRevision := None
+    storedRevisions := {}
+    uncommitted := []
+  }
+  /// Earlier releases cannot decode this message, and drop it.
+  routine offerCommitState() {
+    if config.tracksCommits {
+      emit Announce(msg: CommitOffer(ring: synced, commit: ownCommitState()))
+    }
+  }
+  fn allTrackCommits(): bool = protocol >= commitProtocol and replicas subset keys(commitOffers)
+
+  fn withAbandonedChanges(): set<Node> {
+    if not allTrackCommits() { return {} }
+    let states = commitOffers - outsiders
+    return {
+      n
+      for n, one in states
+      where (forall _, other in states: older(other.committed, one.revision))
+        and exists _, other in upToDate(states): other.usedOn > one.usedOn
+    }
+  }
+  /// Whether the chosen configuration is this node's own without its abandoned changes, which is no conflict.
+  fn onlyUndoesAbandoned(chosen: Configuration): bool =
+    self in withAbandonedChanges()
+      and chosen.lineage[0] == ownCommitState().committed
+      and descends(configuration().lineage, chosen.lineage[0])
+
+  /// Merges the members' knowledge of the configuration that the ring has chosen.
+  routine adoptCommitState() {
+    committing := allTrackCommits()
+    let states = values(commitOffers - outsiders)
+    let holders = [one for one in states where one.revision == revision()]
+    if not committing {
+      storeCommitState(None)
+    } else if holders == [] {
+      storeCommitState(Some(presumedCommitted(revision())))
+    } else {
+      var merged = holders[0] with { usedOn: max([one.usedOn for one in holders]) }
+      for one in states {
+        if older(merged.committed, one.committed) { merged.committed := one.committed }
+      }
+      storeCommitState(Some(merged))
+    }
+    recordUse()
+  }
+  /// This precedes the node's report of its quorum, so all members have stored it before the ring acts.
+  routine recordUse() {
+    if committing and hasQuorum {
+      storeCommitState(Some(ownCommitState() with { usedOn: synced.seq }))
+    }
+  }
+
+  // ---------------------------------------------------------------- a new revision
+
+  fn awaitsCommit(): bool = committing and ownCommitState().committed != revision()
+
+  routine reportRevision() {
+    when awaitsCommit() and reportedRevision != Some(revision()) else "the revision is committed or reported"
+    storeCommitState(Some(ownCommitState() with { revision: revision() }))
+    reportedRevision := Some(revision())
+    if replicas == { self } {
+      countStored(self, revision())
+    } else {
+      emit Announce(msg: RevisionStored(ring: synced, revision: revision()))
+    }
+  }
+
+  routine reportWhenCommitted(request: RequestKey, order: ClusterRequest) {
+    if changesConfiguration(order) and awaitsCommit() {
+      uncommitted := append(uncommitted, Uncommitted(request: request, revision: revision()))
+    } else {
+      reportApplied(request, changesConfiguration(order))
+    }
+  }
+
+  routine countStored(member: Node, theirs: Revision) {
+    storedRevisions[member] := theirs
+    when replicas subset keys(storedRevisions) and no _, other in storedRevisions: older(other, theirs)
+      else "some members have yet to store it"
+    storeCommitState(Some(ownCommitState() with { committed: theirs }))
+    for one in uncommitted {
+      if not older(theirs, one.revision) { reportApplied(one.request, true) }
+    }
+    uncommitted := [one for one in uncommitted where older(theirs, one.revision)]
+  }
+}

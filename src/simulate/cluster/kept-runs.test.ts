@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest'
+import { factsOf } from './cib.ts'
+import { type Run, runSchedule } from './run.ts'
+import { shippedSpec } from './spec.ts'
+import { keptRun } from './testing/kept-run.ts'
+
+const spec = await shippedSpec()
+
+async function replay(name: string, schedule: 'drawn' | 'shrunk'): Promise<Run & { log: string }> {
+  const kept = keptRun(name)
+  const trial = { spec, setup: kept.setup, facts: kept.setup.sites.map(factsOf), seed: kept.seed }
+  const lines: string[] = []
+  const run = await runSchedule(trial, kept[schedule], line => lines.push(line))
+  return { ...run, log: lines.join('\n') }
+}
+
+test.each(['slow-notification', 'revived-change'])('the whole schedule of %s violates nothing', async name => {
+  expect((await replay(name, 'drawn')).violation).toBeUndefined()
+})
+
+test('a notification that outlasts acquire-after counts as a broken assumption, although the member resumes late', async () => {
+  const { violation, excused } = await replay('slow-notification', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(excused).toBeGreaterThan(0)
+})
+
+test("a removal of DRBD's ban that only a fenced node has stored is dropped when that node returns", async () => {
+  const { violation, log } = await replay('revived-change', 'shrunk')
+  expect(violation).toBeUndefined()
+  expect(log).toMatch(/a1: CIB synchronised: epoch 1 .* replaces epoch 2/)
+})
