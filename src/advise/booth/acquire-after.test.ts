@@ -57,3 +57,24 @@ test.each([
 ])('%s is reported', (more, message) => {
   expect(check(more).findings[0]?.message).toContain(message)
 })
+
+test('notifications count after the action in progress, around a failed demote and after a failed stop', () => {
+  const { margins } = check(
+    'ms m db meta notify=true\nop_defaults timeout=7s\nrsc_ticket k t: m:Master loss-policy=demote',
+  )
+  expect(margins[0]?.terms.map(one => one.ms / 1000)).toEqual([50, 7, 7, 15, 7, 7, 40, 7, 60, 4.041])
+})
+
+const deadMan = 'clone c fs\nrsc_ticket k t: c loss-policy=fence'
+
+test.each([
+  ['a device that one node may not use', `${deadMan}\nlocation l ipmi -inf: n1`, ['n1']],
+  ['a node without a device', `node 3: n3\nrsc_ticket k t: fs loss-policy=fence`, ['n3']],
+  ['a device that all nodes may use', deadMan, []],
+  ['a node that is spared', `${deadMan}\nlocation l ipmi -inf: n1\nlocation m c -inf: n2`, []],
+])('loss-policy=fence with %s', (_, more, unfenceable) => {
+  const { margins, findings } = check(more)
+  expect(margins[0]?.unfenceable).toEqual(unfenceable)
+  expect(findings.map(one => one.severity)).toEqual(unfenceable.map(() => 'error'))
+  expect(margins[0]?.terms.some(one => one.what === 'stop fs, since the fencing fails')).toBe(unfenceable.length > 0)
+})

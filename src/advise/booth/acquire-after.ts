@@ -46,13 +46,13 @@ export function checkMargins(
       continue
     }
     const margin = marginOf(ticket, cib, time)
-    const { smallest, unstopped, unfenced, inactive } = margin
+    const { smallest, unstopped, unfenced, unfenceable, inactive } = margin
     margins.push(margin)
     if (smallest === null)
       report(
         'error',
         `no acquire-after is safe: the loss of ${name} does not stop ${some(unstopped)}`,
-        'look for loss-policy=freeze, unmanaged resources, maintenance mode, and nodes without a fence device',
+        'look for loss-policy=freeze, unmanaged resources, maintenance mode, and fencing without any device',
       )
     else if (acquireAfter < smallest)
       report(
@@ -60,7 +60,13 @@ export function checkMargins(
         `the resources of ${name} can stay active for ${smallest / 1000} s, but acquire-after is ${acquireAfter / 1000} s`,
         `acquire-after = ${smallest / 1000}, or shorter timeouts`,
       )
-    if (unfenced.length > 0)
+    if (unfenceable.length > 0)
+      report(
+        'error',
+        `after the loss of ${name}, no node may be left that can fence ${some(unfenceable)}: Muster then stops the resources, but Pacemaker leaves them running`,
+        'give each node a fence device that it may use itself, or set loss-policy=stop',
+      )
+    else if (unfenced.length > 0)
       report(
         'warning',
         `no acquire-after covers a failed stop of ${some(unfenced)}: the node is not fenced`,

@@ -3,6 +3,7 @@ import type { Site_ } from '../../../gen/survival/faults.ts'
 import { mapOf } from '../../core/value.ts'
 import { readMs } from '../../formats/cib/data-types.ts'
 import type { Decision } from '../../policy/decide.ts'
+import { hostAt } from '../../policy/lookup.ts'
 import { parametersIn } from '../../policy/parameters.ts'
 import type { Term } from './terms.ts'
 
@@ -35,4 +36,20 @@ export function fenceTimes({ input, work }: Decision, { fencer }: Site_): readon
     if (!fencing || terms.length === 0) return []
     return [{ what: `fence ${node}: priority-fencing-delay`, ms: priorityDelay * 1000 }, ...terms]
   })
+}
+
+/**
+ * The nodes whose fencing may be impossible, if the transition fences any. A target may come last, when only itself and the nodes that
+ * are spared can call its devices. Resources move, so a node without any device counts even if it is no target now.
+ */
+export function unfenceableNodes({ input, work }: Decision, { fencer }: Site_): string[] {
+  const hosts = input.nodes.map((_, host) => host).filter(host => hostAt(work, host).reach !== 'Guest')
+  const spared = hosts.filter(host => !hostAt(work, host).unclean)
+  if (fencer.watchdog || spared.length === hosts.length) return []
+  const canBeFenced = (target: number): boolean => {
+    const callers = spared.includes(target) ? hosts : [target, ...spared]
+    const levels = fencer.levels.at(target)?.items ?? []
+    return levels.some(level => level.items.every(device => callers.some(host => device.hosts.has(host))))
+  }
+  return input.nodes.filter((_, host) => hosts.includes(host) && !canBeFenced(host)).map(one => one.name)
 }

@@ -1,3 +1,4 @@
+import { withoutFencing } from '../../../gen/cluster/planner/dead-man.ts'
 import { type Action, promoted, topOf, type Work_ } from '../../../gen/policy/state.ts'
 import { emptyContext, merged } from '../../../gen/policy/values.ts'
 import { applyEvent, asRecorded, bringAllUp } from '../../../gen/survival/faults.ts'
@@ -10,7 +11,7 @@ import { hostAt, resourceAt } from '../../policy/lookup.ts'
 import { nameAction } from '../../policy/names.ts'
 import { newTally, Reactor } from '../cib/search/reactor.ts'
 import { siteOf } from '../cib/search/site.ts'
-import { fenceTimes } from './fence-time.ts'
+import { fenceTimes, unfenceableNodes } from './fence-time.ts'
 import { longest, type Term, total } from './terms.ts'
 
 /** How long the resources of a ticket can stay active after a site has lost it. */
@@ -20,6 +21,8 @@ export interface StopTime {
   readonly unstopped: readonly string[]
   /** Resources that stay active if their stop fails. */
   readonly unfenced: readonly string[]
+  /** Nodes that `loss-policy=fence` may fail to fence. The sum includes the stops that they make instead. */
+  readonly unfenceable: readonly string[]
   /** Resources that do not run even with the ticket, and so are missing from the sum. */
   readonly inactive: readonly string[]
 }
@@ -35,7 +38,19 @@ export function stopTimes(input: PolicyInput): (ticket: string) => StopTime | un
     const { cib } = applyEvent(at, survey, site, rec({ kind: 'TicketLost' as const, ticket }))
     const decision = decideOn({ ...input, cib })
     const dependents = dependentsOf(decision.work, ticket)
-    return dependents.length === 0 ? undefined : stopTime(decision, dependents, fenceTimes(decision, site))
+    if (dependents.length === 0) return undefined
+    const time = stopTime(decision, dependents, fenceTimes(decision, site))
+    const terms = [...beforeTransition(decision), ...time.terms].filter(one => one.ms > 0)
+    const unfenceable = unfenceableNodes(decision, site)
+    if (unfenceable.length === 0) return { ...time, terms, unfenceable }
+    const stopping = decideOn({ ...input, cib: withoutFencing(cib) })
+    const stops = stopTime(
+      stopping,
+      dependentsOf(stopping.work, ticket),
+      input.nodes.map(() => []),
+    )
+    const instead = stops.terms.map(one => ({ ...one, what: `${one.what}, since the fencing fails` }))
+    return { ...stops, terms: [...terms, ...instead], unfenceable }
   }
 }
 
@@ -57,7 +72,11 @@ function dependentsOf(work: Work_, ticket: string): Dependent[] {
     .flatMap(one => leaves(one.resource, one.role === promoted ? 'Demote' : 'Stop'))
 }
 
-function stopTime(decision: Decision, all: readonly Dependent[], fences: readonly (readonly Term[])[]): StopTime {
+function stopTime(
+  decision: Decision,
+  all: readonly Dependent[],
+  fences: readonly (readonly Term[])[],
+): Omit<StopTime, 'unfenceable'> {
   const { work, synapses } = decision
   const actionAt = (id: number): Action => work.actions.at(id) as Action
   const idsOf = (task: string, resource: number): number[] =>
@@ -72,8 +91,10 @@ function stopTime(decision: Decision, all: readonly Dependent[], fences: readonl
     if (pseudo || resource === null || task === 'Cancel') return []
     const own = operation(decision, resource, nameAction(id, work, decision.input).operation, key.interval)
     if (task !== 'Demote' || stopped.has(resource)) return [own]
-    const stop = operation(decision, resource, 'stop')
-    return [own, { ...stop, what: `${stop.what}, if the demote fails` }]
+    // The instances are notified after the demotion, and again before the stop.
+    const notify = notification(decision, resource)
+    const recovery = [...notify, ...notify, operation(decision, resource, 'stop')]
+    return [own, ...recovery.map(one => ({ ...one, what: `${one.what}, if the demote fails` }))]
   }
 
   const inputs = new Map(synapses.items.map(one => [one.action, one.inputs.items]))
@@ -88,13 +109,14 @@ function stopTime(decision: Decision, all: readonly Dependent[], fences: readonl
   const fenceable = fences.every((one, host) => one.length > 0 || hostAt(work, host).reach === 'Guest')
   const escalates = (resource: number): boolean =>
     fenceable && (settings(decision, resource, 'stop')['on-fail'] ?? 'fence') === 'fence'
-  const fenced = awaited.some(id => actionAt(id).task === 'Fence')
+  const afterStop = longest(real.map(one => notification(decision, one.resource as number)))
   const otherMs = total(synapses.items.flatMap(one => cost(one.action))) - total(path)
   const terms = [
-    ...beforeTransition(decision),
     ...path,
     ...throttled(work, otherMs),
-    ...(real.length > 0 ? fence.map(one => ({ ...one, what: `${one.what}, if a stop fails` })) : []),
+    ...(real.length > 0 && fence.length > 0
+      ? [...afterStop, ...fence].map(one => ({ ...one, what: `${one.what}, if a stop fails` }))
+      : []),
   ]
   const names = (some: readonly { readonly resource: number | null }[]): string[] => [
     ...new Set(some.map(one => resourceAt(work, one.resource as number).name)),
@@ -104,7 +126,7 @@ function stopTime(decision: Decision, all: readonly Dependent[], fences: readonl
     terms: terms.filter(one => one.ms > 0),
     unstopped: names([
       ...all.filter(one => !resourceAt(work, one.resource).managed),
-      ...active.filter(one => idsOf(one.task, one.resource).length === 0 || (fenced && !fenceable)),
+      ...active.filter(one => idsOf(one.task, one.resource).length === 0),
     ]),
     unfenced: names(real.filter(one => !escalates(one.resource as number))),
     inactive: names(all).filter(name => !running.has(name)),
@@ -122,7 +144,7 @@ function topologicalOrder(ends: readonly number[], inputs: ReadonlyMap<number, r
   return [...done]
 }
 
-/** A new transition waits for the actions of the one that it aborts, whichever resource they belong to. */
+/** A new transition waits for the actions of the one that it aborts, whichever resource they belong to, and for their notifications. */
 function beforeTransition(decision: Decision): Term[] {
   const { work } = decision
   const possible = work.resources.items.flatMap(({ sort, entry }, id) => {
@@ -133,15 +155,18 @@ function beforeTransition(decision: Decision): Term[] {
       'stop',
       ...(resourceAt(work, topOf(work, id)).promotable ? ['promote', 'demote'] : []),
     ]
+    const notify = notification(decision, id).map(one => ({ ...one, what: `${one.what}, after that action` }))
+    const inProgress = (name: string, interval = 0): Term => {
+      const { what, ms } = operation(decision, id, name, interval)
+      return { what: `${what}, if it is in progress`, ms }
+    }
     return [
-      ...standardTasks.map(name => operation(decision, id, name)),
-      ...ops.map(({ attributes: { name = '', interval = '' } }) =>
-        operation(decision, id, name, readMs(interval) ?? 0),
-      ),
+      ...standardTasks.map(name => [inProgress(name), ...notify]),
+      ...ops.map(({ attributes: { name = '', interval = '' } }) => [inProgress(name, readMs(interval) ?? 0)]),
     ]
   })
   return [
-    ...longest(possible.map(one => [{ ...one, what: `${one.what}, if it is in progress` }])),
+    ...longest(possible),
     { what: 'transition-delay', ms: merged(work.cib.settings, emptyContext).get('transition-delay')?.ms ?? 0 },
   ]
 }
@@ -155,6 +180,19 @@ function throttled(work: Work_, otherMs: number): readonly Term[] {
       return limit > 0 ? [{ what: `other actions, with ${name}=${limit}`, ms: Math.ceil(otherMs / limit) }] : []
     }),
   )
+}
+
+/** One round of notifications, if the resource is in a clone that has them. The members of a cloned group are notified together. */
+function notification(decision: Decision, resource: number): readonly Term[] {
+  const { work } = decision
+  const clone = topOf(work, resource)
+  if (!resourceAt(work, clone).notify) return []
+  const rounds = (id: number): (readonly Term[])[] => {
+    const { members, sort } = resourceAt(work, id)
+    if (sort === 'Primitive') return [[operation(decision, id, 'notify')]]
+    return (id === clone ? members.items.slice(0, 1) : members.items).flatMap(rounds)
+  }
+  return longest(rounds(clone))
 }
 
 function operation(decision: Decision, resource: number, name: string, interval = 0): Term {

@@ -278,6 +278,12 @@ function unfenceable(
   const dead = own.filter(name => silent.has(name))
   if (dead.length > 0)
     return worded(`${some(dead)} failed to start on every node`, 'test the device manually, then clean up its failures')
+  if (own.length > 0 && !on && events.at(-1)?.kind === 'TicketLost')
+    return {
+      ...worded('', 'give each node a fence device that it may use itself, or set loss-policy=stop'),
+      sentence: names =>
+        `No node is left that can fence ${some(names)} for the lost ticket: Muster then stops its resources, but Pacemaker leaves them running.`,
+    }
   if (own.length > 0)
     return worded(
       `${namesWithVerb(own, 'is', 'are')} disabled, or banned from the remaining nodes`,

@@ -27,6 +27,7 @@ export const boothCodes: Readonly<Record<string, { readonly title: string; reado
     title: '`acquire-after` does not cover what a site needs to stop',
     explanation:
       'The scheduler computes the transition that follows the loss of the ticket. The sum is its longest path with every action ' +
-      'at its timeout, an action that was already in progress, fencing after a failed stop, and clock drift.',
+      'at its timeout, an action that was already in progress, fencing after a failed stop, the notifications of these actions, and ' +
+      'clock drift. With loss-policy=fence, the last node of a site must be able to fence itself, or the sum includes its stops.',
   },
 }
